@@ -24,7 +24,7 @@ class HelmStage(Stage):
     sayings = (
         "the release app is ",
         *_AS_BEFORE,
-        "`sluiceway drift` asks the cluster",
+        "`sluiceway drift` checks the cluster",
     )
 
     @property
@@ -72,7 +72,7 @@ class HelmStage(Stage):
         if any(said in text for said in _AS_BEFORE) and after != values(before):
             return "says that nothing was done"
         pending = self.repo.statuses()[-1].startswith("pending")
-        named = "If nothing is at work on it: " in text or "names the way out" in text
+        named = "If no other helm is working on it: " in text or "explains how to recover" in text
         return "names no way out" if pending and not named else ""
 
     def again(self, trial: Trial) -> str:
@@ -87,7 +87,7 @@ class HelmStage(Stage):
         try:
             self.repo.follow(text)
         except AssertionError as error:
-            if not (_STUMBLED.search(str(error)) and "also if that ends with an error" in text):
+            if not (_STUMBLED.search(str(error)) and "even if the rollback reports an error" in text):
                 raise
         except (ValueError, subprocess.TimeoutExpired) as error:
             raise AssertionError(f"the reason names no command that ends: {text}") from error

@@ -72,7 +72,7 @@ def test_an_approved_delete_spares_another_object_of_that_name(shop: HelmRepo) -
     # And right after the deploy's own preview has read the uid.
     kubectl = shlex.join((str(shop.kubectl), f"--namespace={shop.namespace}", *anew))
     shop.hook(f'if [ "$2" = sluiceway-live ]; then "$helm" "$@"; {kubectl} >/dev/null; exit; fi')
-    assert "was made anew since the preview" in moves(shop, fresh)["reason"]["text"]
+    assert "were recreated since the preview" in moves(shop, fresh)["reason"]["text"]
 
 
 def test_a_first_install_covers_the_crds_of_a_subchart(shop: HelmRepo) -> None:

@@ -20,7 +20,7 @@ def test_a_namespace_is_made_where_that_was_asked_for(shop: HelmRepo) -> None:
 
     seen = shop.preview()
     assert seen.changes == {f"ConfigMap/{place}/c": "create"}
-    assert f"the namespace {place} is not there" in seen.notes
+    assert f"the namespace {place} does not exist" in seen.notes
     refused = shop.deploy(seen.row["hash"])
     reason = refused.row["reason"]
     assert (refused.code, reason["detail"], reason["names"]["namespace"]) == (1, "namespace-missing", place)
@@ -101,7 +101,7 @@ def test_local_charts_are_built_lowest_first(shop: HelmRepo) -> None:
     assert made["other"] == {f"ConfigMap/{space}/{name}" for name in ("base", "other")}
     reason = seen.rows["broken"]["reason"]
     assert (reason["kind"], reason["names"]["chart"]) == ("preparation-failed", "broken")
-    assert "names a directory that is not there" in reason["text"]
+    assert "names a directory that does not exist" in reason["text"]
     # A circle is not followed: it is left to helm, and never a row that leaves something out in silence.
     circle = seen.rows["circle"]
     assert circle["state"] == "preview-failed" or made["circle"] >= {f"ConfigMap/{space}/{name}"

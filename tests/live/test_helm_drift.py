@@ -143,7 +143,7 @@ def test_without_a_repair_a_taken_field_is_kept_or_a_conflict(shop: HelmRepo) ->
     answer = shop.deploy(seen.row.get("hash"))
 
     if shop.major == 3:
-        assert "also writes over what was changed outside the code: spec.replicas" in seen.notes
+        assert "also overwrites what was changed outside the code: spec.replicas" in seen.notes
         # Helm 3 merges into what is there on every upgrade: it puts drift back without being asked.
         assert (answer.code, answer.row["outcome"]) == (0, "deployed")
         assert shop.live("Deployment", "web", "apps/v1")["spec"]["replicas"] == 1
@@ -231,7 +231,7 @@ def test_a_repair_says_what_it_leaves_of_custom_objects(shop: HelmRepo) -> None:
     seen = shop.drift()
 
     assert seen.drift == {f"{address}/gone": "delete", f"{address}/changed": ["spec.a"]}
-    assert (f"no deploy puts back spec.a of {address}/changed" in seen.notes) == (shop.major == 3)
+    assert (f"no deploy restores spec.a of {address}/changed" in seen.notes) == (shop.major == 3)
     done = shop.deploy(seen.row["hash"], "--repair-drift")
     assert (done.code, done.row["outcome"]) == (0, "deployed"), done.row
     assert (f"{address}/changed" in done.row["done"]["applied"]) == (shop.major == 4)

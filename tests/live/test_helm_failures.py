@@ -75,13 +75,13 @@ def test_an_upgrade_that_was_killed_is_pending_and_named(shop: HelmRepo) -> None
     killed, _ = ends(shop, digest, kill=True)
     assert killed.code == 1
     space = shop.namespace
-    assert f"made by this deploy, and still there: Deployment.apps/{space}/web" in killed.notes
-    assert f"changed, and not put back: ConfigMap/{space}/c, Secret/{space}/s" in killed.notes
+    assert f"created by this deploy, and not removed: Deployment.apps/{space}/web" in killed.notes
+    assert f"changed, and not restored: ConfigMap/{space}/c, Secret/{space}/s" in killed.notes
     assert shop.statuses() == ["deployed", "pending-upgrade"]
 
     reason = shop.preview().row["reason"]
     assert (reason["detail"], reason["names"]) == ("release-pending", {"release": "app", "namespace": space})
-    assert f"Going back to revision 1 could delete Deployment.apps/{space}/web" in reason["text"]
+    assert f"A rollback to revision 1 could delete Deployment.apps/{space}/web" in reason["text"]
     gets_out(shop, reason["text"], f"helm rollback app 2 --namespace={space}")
 
 
@@ -95,7 +95,7 @@ def test_an_install_that_was_killed_is_pending_and_named(shop: HelmRepo) -> None
 
 def went_back(shop: HelmRepo, answer: Answer) -> None:
     """Check that helm, asked in time, went back by itself: that is said, and the next deploy goes well."""
-    assert "helm rolled the release back" in answer.notes
+    assert "helm reports that it rolled the release back" in answer.notes
     assert shop.statuses() == ["superseded", "failed", "deployed"]
     assert shop.live("ConfigMap", "c")["data"] == {"k": f"{CANARY}-1"}
     assert shop.live("Deployment", "web", "apps/v1") is None
@@ -175,7 +175,7 @@ def test_a_release_that_was_uninstalled_is_made_anew(shop: HelmRepo) -> None:
     seen = shop.look()
 
     assert (seen.changes, seen.row.get("drift", [])) == ({f"ConfigMap/{shop.namespace}/c": "create"}, [])
-    assert "uninstalled since revision 1: a deploy installs it anew" in seen.notes
+    assert "uninstalled since revision 1: a deploy installs it again" in seen.notes
     shop.put_out()
     assert shop.config_maps() == {"c"}
     assert shop.preview().row["state"] == "in-sync"

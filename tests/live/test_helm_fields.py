@@ -116,9 +116,9 @@ def test_a_dropped_field_stays_only_where_the_row_says_so(shop: HelmRepo) -> Non
     patch(shop, "configmap/one", data={"a": "hand"})
     shop.chart(config_map("one", data={"e": "f"}), secret("login", a=SECRET))
     notes = shop.put_out().notes
-    assert ("another manager holds it: data.a of" in notes) == (shop.major == 4)
+    assert ("another manager owns it: data.a of" in notes) == (shop.major == 4)
     assert set(shop.live("ConfigMap", "one")["data"]) == ({"a", "e"} if shop.major == 4 else {"e"})
-    assert ("never taken out" in notes, set(shop.live("Secret", "login")["data"])) == (True, {"a", "b"})
+    assert ("never removed" in notes, set(shop.live("Secret", "login")["data"])) == (True, {"a", "b"})
 
 
 def test_a_hotfix_then_the_same_in_the_code_then_the_next_change(shop: HelmRepo) -> None:
@@ -140,7 +140,7 @@ def test_a_port_that_helm_3_loses_is_told_before_after_and_as_drift(shop: HelmRe
     installed(shop, service("UDP"))
     shop.chart(service("UDP", "TCP"))
     notes = shop.put_out().notes
-    assert ("may lose either" in notes, "not so in the cluster: spec.ports[53/" in notes) == (shop.major == 3,) * 2
+    assert ("may lose either" in notes, "did not reach the cluster: spec.ports[53/" in notes) == (shop.major == 3,) * 2
     if shop.major == 3:
         seen = shop.drift()
         assert (named(seen.row["drift"]), seen.row.get("hash")) == ({"dns": "update spec.ports[1]"}, None)

@@ -87,4 +87,4 @@ def test_a_drawn_value_deploys_and_what_stands_beside_it_is_covered(shop: HelmRe
     assert shop.deploy(approved).row["outcome"] == "deployed"
 
     again = shop.drift()
-    assert (again.drift, "DRAWN ANEW" in again.notes) == ({}, True)
+    assert (again.drift, "REGENERATED" in again.notes) == ({}, True)

@@ -165,7 +165,7 @@ def test_what_is_not_there_is_said(person: HelmRepo, charts: Charts) -> None:
         "repo-chart": ("has no nope 1.0.0", {"repository": "acme", "chart": "nope", "version": "1.0.0"}),
         "repo-unknown": ("helm knows no chart repository nobody", {"repository": "nobody"}),
         "repo-lost": ("helm has no index of the chart repository", {}),
-        "repo-login": ("does not hand out the chart without a login", {}),
+        "repo-login": ("requires a login with access to the chart", {}),
         "repo-down": ("can't be reached", {}),
         "oci-version": (f"there is no {app} 9.9.9", {"chart": app, "version": "9.9.9"}),
         "oci-chart": ("there is no ", {"chart": f"{charts.host}/{OPEN}/nope", "version": "1.0.0"}),
@@ -173,7 +173,7 @@ def test_what_is_not_there_is_said(person: HelmRepo, charts: Charts) -> None:
         "oci-digest": ("has another digest", {}),
         "oci-neither": (f"there is no {app} with that digest", {"chart": app}),
         "oci-login": (
-            "does not hand out",
+            "requires a login",
             {"chart": f"{charts.host}/{PRIVATE}/app", "version": "1.0.0"},
         ),
         "oci-down": ("can't be reached", {"chart": f"{NOBODY}/{OPEN}/app", "version": "1.0.0"}),

@@ -134,7 +134,7 @@ def test_update_create_and_delete_are_each_deployed_as_approved(shop: HelmRepo) 
     gone = shop.put_out()
     assert (set(gone.row["done"]["applied"]), gone.row["done"]["deleted"]) == (rest, [f"ConfigMap/{space}/c"])
     assert shop.config_maps() == {"d"}
-    assert "should go" not in gone.notes
+    assert "should have been deleted" not in gone.notes
     assert shop.statuses() == ["superseded", "superseded", "deployed"]
 
 

@@ -29,7 +29,7 @@ def test_a_job_that_fails_after_the_deploy_is_told_and_an_option_waits_for_it(sh
     address = f"Job.batch/{shop.namespace}/migrate"
     shop.only()
     shop.chart(unscheduled_job("migrate"))
-    assert f"not waited for: {address} (it still runs" in shop.put_out().notes
+    assert f"not waited for: {address} (it is still running" in shop.put_out().notes
 
     end_job(shop, "migrate", "Failed")
     rules = [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["get", "list"]}]

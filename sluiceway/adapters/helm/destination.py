@@ -32,8 +32,8 @@ def destination_notes(stack: Stack, environment: Mapping[str, str]) -> Iterator[
     """Warn about settings that may send the stack to another cluster than the user intends."""
     if environment.get(HELM_SERVER_VARIABLE):
         yield (
-            f"{HELM_SERVER_VARIABLE} is set, so helm goes to that address, whichever context is "
-            "named"
+            f"{HELM_SERVER_VARIABLE} is set, so helm connects to that address regardless of the "
+            "context"
         )
     if helm_context(stack, environment):
         return

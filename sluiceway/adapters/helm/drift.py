@@ -195,7 +195,10 @@ def _add_repair_effects(
 ) -> DriftFound:
     """Add the hooks and notes of a deploy to a row that has only drift. A repair is an upgrade."""
     objects = join_names([change.address for change in result.drift])
-    with failure_notes(f"changed outside the code, and a repair would run the hooks: {objects}"):
+    with failure_notes(
+        "a repair would run the hooks, and is needed because these were changed outside the code: "
+        f"{objects}"
+    ):
         hook_effects = readings.hooks.predict(client, readings.live, ())
 
     notes = (
@@ -221,13 +224,13 @@ def _unrepairable_notes(
         advice = "Set it by hand, with `kubectl patch --type=json`"
     else:
         advice = (
-            f"This does, with all that the release has: `helm get manifest {target.release} {flag} "
-            f"| kubectl apply {flag} --server-side --force-conflicts "
-            f"--field-manager={HELM_MANAGER} -f -`"
+            f"To restore it, apply the whole release: `helm get manifest {target.release} {flag} | "
+            f"kubectl apply {flag} --server-side --force-conflicts --field-manager={HELM_MANAGER} "
+            "-f -`"
         )
     yield (
-        f"no deploy puts back {describe_fields(drift)}: helm patches this release client-side. "
-        f"{advice}"
+        f"no deploy restores {describe_fields(drift)}, because helm patches this release "
+        f"client-side. {advice}"
     )
 
 
@@ -249,16 +252,16 @@ def _find_drift_without_plugin(plugin_failure: Failure, forecast: Forecast) -> D
     refused = _find_refused_object(drift, plugin_failure.reason)
     if refused is None:
         note = (
-            "changed outside the code; if the cluster refuses the chart for that, undo it by hand: "
-            f"{describe_fields(drift)}"
+            "these fields were changed outside the code. If the cluster refuses the chart because "
+            f"of them, revert them by hand: {describe_fields(drift)}"
         )
         raise StepFailed(replace(plugin_failure, notes=(note,)))
 
     field = plugin_failure.reason.names.get("field", "a field that can't be changed in place")
     note = (
-        f"no deploy can repair this: the cluster refuses what helm would make of {refused.address} "
+        f"no deploy can repair this: the cluster refuses helm's update of {refused.address} "
         f"({field}). Undo the change with `kubectl edit`, or make it in the chart too, then check "
-        "again. If the chart itself is what the cluster refuses, the job log says why"
+        "again. If the cluster refuses the chart itself, the job log shows why"
     )
     deletions = [replace(change, op="delete") for change in forecast.missing_objects]
     return DriftFound(sort_changes([*deletions, *map(as_drift, drift)]), (note,), repairable=False)

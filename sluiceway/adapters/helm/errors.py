@@ -53,14 +53,14 @@ _AFTERMATHS: dict[UndoState | None, _Aftermath] = {
     "uninstalled": _Aftermath("; the release was uninstalled"),
     "rollback-failed": _Aftermath(
         "; the rollback failed too",
-        "Then preview again: it says how to go on.",
+        "Then preview again to see how to continue.",
     ),
     "uninstall-failed": _Aftermath(
-        "; the uninstall of what it had installed failed too",
-        "Then preview again: it says how to go on from what is left.",
+        "; uninstalling the release failed too",
+        "Then preview again to see what is left and how to continue.",
     ),
     "nothing-to-go-back-to": _Aftermath(
-        "; no revision was ever deployed, so there was none to go back to",
+        "; no revision was ever deployed, so there was none to roll back to",
         "Then deploy again.",
     ),
 }
@@ -149,7 +149,7 @@ def explain_dependency_build_failure(outcome: Outcome, chart_path: str) -> Reaso
 def explain_missing_plugin(outcome: Outcome, helm_major: int | None = None) -> Reason | None:
     """Return a reason if a command failed because helm can't start the diff plugin."""
     if 'Error: unknown command "diff" for "helm"' in outcome.stderr.splitlines():
-        cause = "helm knows no command diff"
+        cause = "helm has no command diff"
     elif match := re.match(_PLUGIN_NOT_EXECUTABLE, outcome.stderr):
         cause = match["cause"]
     else:
@@ -167,7 +167,7 @@ def plugin_install_command(helm_major: int | None) -> str:
     for_helm_3 = f"`{commands.INSTALL_PLUGIN}`"
     for_helm_4 = f"`{commands.INSTALL_PLUGIN} {commands.NO_VERIFY_FLAG}`"
     if helm_major is None:
-        return f"{for_helm_3}, with Helm 4 {for_helm_4}"
+        return f"{for_helm_3}, or with Helm 4 {for_helm_4}"
     return for_helm_3 if helm_major == commands.OLDEST_HELM[0] else for_helm_4
 
 
@@ -244,7 +244,7 @@ def _explain_error(outcome: Outcome, action: str, stack_names: Mapping[str, str]
         next_step = _format_next_step(match, names, stack_names)
     else:
         cause = _describe_unknown_cause(names)
-        next_step = "Mend what it was."
+        next_step = "Fix the error that the job log shows."
 
     detail = match.entry.detail if match else None
     aftermath = _AFTERMATHS[error.undo_state]
@@ -313,7 +313,7 @@ def _format_next_step(
 def _describe_unknown_cause(names: Mapping[str, str]) -> str:
     if "kind" in names and "object" in names:
         return f"it failed at {names['kind']} {names['object']}"
-    return "it failed for a reason that stands in the job log"
+    return "it failed with an error that Sluiceway does not know"
 
 
 def _describe_location(error: HelmError) -> str:

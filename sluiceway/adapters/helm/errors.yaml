@@ -43,7 +43,7 @@ phrases:
     - it belongs to the release {owner_namespace}/{owner}
     - it belongs to the release {owner_namespace}/
     - it belongs to the release {owner}
-    - it is not marked as helm's
+    - it lacks helm's label or annotations
   in_object: ["in {object}, ", ""]
   named: [" {object}", ""]
   the_release: ["the release {release}", the release]
@@ -121,19 +121,19 @@ errors:
   - id: operation-in-progress
     pattern: 'another operation \(install/upgrade/rollback\) is in progress'
     detail: release-pending
-    what: a deploy is at work on {the_release}, or was killed half-way, and helm refuses the next one
-    next: &preview-again "Preview again: if the release is still so, the reason names the way out."
+    what: another deploy of {the_release} is running or was killed, so helm refuses the next one
+    next: &preview-again "Preview again. If the release is still stuck, the preview explains how to recover."
 
   - id: no-deployed-revision
     pattern: '"<name>" has no deployed releases'
     detail: release-pending
-    what: "{the_release} has no revision that is deployed"
+    what: "{the_release} has no deployed revision"
     next: *preview-again
 
   - id: revision-exists
     pattern: 'release: already exists'
     detail: release-pending
-    what: "the next revision of {the_release} is there already: another deploy made it, or helm can't read it"
+    what: "the next revision of {the_release} already exists: another deploy created it, or helm can't read it"
     next: >-
       Preview again. If `helm history {release} --namespace={namespace}` lacks the revision of the last Secret
       sh.helm.release.v1.{release}.v…, delete that Secret: every object stays as it is.
@@ -147,9 +147,9 @@ errors:
 
   - id: name-in-use
     pattern: '(?:release name check failed: )?cannot re-?use a name that is still in use'
-    what: "helm set out to install {the_release}, which is there: a deploy was faster, or an old revision misled it"
+    what: "helm tried to install {the_release}, which exists: another deploy was faster, or an old revision misled helm"
     next: >-
-      Preview again. If it stays so, `kubectl delete secret --selector=owner=helm,name={release},status=uninstalled
+      Preview again. If this persists, `kubectl delete secret --selector=owner=helm,name={release},status=uninstalled
       --namespace={namespace}` makes helm forget that revision, and leaves every object as it is.
 
   # The managers and fields are read from the rest of the error by `conflicts.py`.
@@ -157,11 +157,11 @@ errors:
     pattern:
       - '(?=conflict occurred while applying object [^\s"]{1,600} [A-Za-z0-9./-]+, Kind=<name>: Apply failed with )'
     detail: conflict
-    what: another field manager ({managers}) holds {fields}{in_object}which the chart sets
+    what: another field manager ({managers}) owns {fields}{in_object}which the chart sets
     next: >-
-      {drift_offers_repair}, which takes it back. Or leave the field to them: options.ignoreDifferences.
+      {drift_offers_repair}, which takes it back. Or add the field to options.ignoreDifferences.
 
-  # Where no other release owns the object, `errors.py` gives the commands that hand it over instead.
+  # If no other release owns the object, `errors.py` gives the commands that hand it over instead.
   - id: not-owned
     pattern:
       - '(?P<kind><name>) "(?P<object><name>)" in namespace "(?P<namespace><name>)?" exists and cannot be imported '
@@ -172,21 +172,21 @@ errors:
       - 'current value is "(?P<owner><name>)"(?:$|; ))?'
       - '(?:annotation validation error: key "meta\.helm\.sh/release-namespace" must equal "<name>": '
       - 'current value is "(?P<owner_namespace><name>)"(?=$|; ))?'
-    what: "{kind} {object} is there already, and is not this release's: {owned}"
-    next: Give the chart's object another name, or take it out of one of the two charts.
+    what: "{kind} {object} already exists and is not part of this release: {owned}"
+    next: Rename the chart's object, or remove it from one of the two charts.
 
   - id: already-exists
     pattern: '(?P<resource><name>) "(?P<object><name>)" already exists'
-    what: "{resource} {object} is there already"
+    what: "{resource} {object} already exists"
     next: >-
-      See whose it is, and what it holds. Only a Job or Pod that an earlier run of a hook left is safe to delete: with
+      Check its owner and its content. Only a Job or Pod that an earlier run of a hook left is safe to delete: with
       before-hook-creation in its annotation helm.sh/hook-delete-policy, helm does so in each deploy.
 
   - id: stored-kind-unknown
     pattern: '<stored><unmapped>no matches for kind "(?P<kind><name>)" in version "(?P<version>[A-Za-z0-9./-]{1,260})"'
     detail: kind-unknown
     what: the release that helm stored has a {kind} in {version}, which the cluster no longer serves
-    next: "No change of the chart helps. Helm's plugin mapkubeapis rewrites what is stored: a preview has the command."
+    next: "Rewrite the stored release with helm's plugin mapkubeapis. A preview shows the command."
 
   - id: release-too-large
     pattern:
@@ -197,7 +197,7 @@ errors:
 
   - id: release-not-found
     pattern: 'release: not found'
-    what: "{the_release} is not there"
+    what: "{the_release} does not exist"
     next: Deploy it.
 
   # --- The cluster
@@ -208,21 +208,21 @@ errors:
       - 'User "[^"\n]{1,300}" cannot (?P<verb>[a-z]{1,20}) resource'
     detail: denied
     what: the kubeconfig's user may not {verb} {resource}, in which helm keeps the release
-    next: "Grant it in the namespace of the release (docs: rights)."
+    next: "Grant that permission in the namespace of the release. See Permissions in the docs."
 
   - id: release-namespace-missing
     pattern: 'create: failed to create: namespaces "(?P<namespace><name>)" not found<end>'
     detail: namespace-missing
     what: the namespace {namespace} is not there
     next: >-
-      Set createNamespace: true in the stack's options, or make it in a stack of its own that is deployed before
+      Set createNamespace: true in the stack's options, or create it in a separate stack that is deployed first
       (dependsOn).
 
   - id: other-namespace-missing
     pattern: '<server>namespaces "(?P<namespace><name>)" not found<end>'
     detail: namespace-missing
-    what: the namespace {namespace}, which an object of the chart names, is not there
-    next: "Make it in a stack of its own that is deployed before (dependsOn): createNamespace makes only the release's."
+    what: the namespace {namespace}, which an object of the chart names, does not exist
+    next: "Create it in a stack that is listed in dependsOn. createNamespace creates only the release's namespace."
 
   - id: unauthorized
     pattern: '<unusable>the server has asked for the client to provide credentials'
@@ -233,7 +233,7 @@ errors:
   - id: context-missing
     pattern: '<unusable>context "(?P<context>[\w.:/@-]{1,300})" does not exist'
     what: the kubeconfig has no context {context}
-    next: Name one of `kubectl config get-contexts` in options.context, or make the kubeconfig that has it.
+    next: Name one of `kubectl config get-contexts` in options.context, or use a kubeconfig that has it.
 
   - include: access
 
@@ -244,25 +244,25 @@ errors:
 
   - id: schema-violated
     pattern: 'error validating "": error validating data: '
-    what: the chart renders an object that is not as the cluster's schema wants it
-    next: Mend the chart or the values. Helm's own words are in the job log.
+    what: the chart renders an object that does not match the cluster's schema
+    next: Fix the chart or the values. See helm's error in the job log.
 
   - id: object-unreadable
     pattern: 'unable to decode "": |error parsing : '
-    what: the chart holds an object that helm can't read
-    next: Mend the chart or the values. Helm's own words are in the job log.
+    what: the chart contains an object that helm can't read
+    next: Fix the chart or the values. See helm's error in the job log.
 
   - id: wrong-type
     pattern:
       - 'failed to (?:create typed patch|convert new) object \([^;\n]{1,300}; [^,\n]{1,200}, '
       - 'Kind=(?P<kind><name>)\)(?:: (?:errors:\n)?[^\n]{1,400}: expected | to proper version: )'
-    what: "the cluster can't read the {kind}{named}: a value is not of the type that its field has"
-    next: Which field and why stands in the job log.
+    what: "the cluster can't read the {kind}{named}: a value has the wrong type for its field"
+    next: The job log shows the field and the problem.
 
   - id: wrong-type-client-side
     pattern: '(?P<kind><name>) in version "[^"\n]{1,200}" cannot be handled as a '
-    what: "the cluster can't read the {kind}{named}: a value is not of the type that its field has"
-    next: Which field and why stands in the job log.
+    what: "the cluster can't read the {kind}{named}: a value has the wrong type for its field"
+    next: The job log shows the field and the problem.
 
   - include: refusals
 
@@ -276,7 +276,7 @@ errors:
   - id: job-gone
     pattern: 'resource (?P<kind>Job)/(?:<name>)?/(?P<object><name>) not ready\. status: NotFound,'
     what: "the Job {object} was removed while helm waited, and helm waited for it to come back"
-    next: If it has a ttlSecondsAfterFinished, make that longer than the deploy takes, or take it out.
+    next: If it has a ttlSecondsAfterFinished, make that longer than the deploy takes, or remove it.
 
   - id: object-not-ready
     pattern: 'resource (?P<kind><name>)/(?:<name>)?/(?P<object><name>) not ready\. status: '
@@ -307,44 +307,44 @@ errors:
 
   - id: template-fails
     pattern: 'execution error at \(<at>\): '
-    what: "{template} ends the render by itself (`fail` or `required`)"
-    next: A value that it wants is missing or wrong. What it says stands in the job log.
+    what: "{template} stops the render (`fail` or `required`)"
+    next: A value that it needs is missing or wrong. See its message in the job log.
 
   - id: template-syntax
     pattern: 'parse error at \(<at>\): '
-    what: "{template} is no Go template"
-    next: Mend it. Helm's own words are in the job log.
+    what: "{template} is not a valid Go template"
+    next: Fix it. See helm's error in the job log.
 
   - id: template-execution
     pattern: '<includes>(?:template: )?<at>(?:: |\n  )executing '
     what: "{template} can't be rendered"
-    next: Often a value that it reads is not there. Helm's own words are in the job log.
+    next: Often a value that it reads is missing. See helm's error in the job log.
 
   - id: template-no-yaml
     pattern: 'YAML parse error on (?:(?P<file><file>)|[^\n]{1,400}?): '
-    what: "{template} renders something that is no YAML of an object"
-    next: Mend the template or its values. Helm's own words are in the job log.
+    what: "{template} renders something that is not the YAML of an object"
+    next: Fix the template or its values. See helm's error in the job log.
 
   - id: chart-file-unreadable
     pattern: 'cannot load (?P<file>Chart\.yaml|Chart\.lock|values\.yaml|requirements\.(?:yaml|lock)): '
     what: the chart's {file} can't be read
-    next: Mend it. Helm's own words are in the job log.
+    next: Fix it. See helm's error in the job log.
 
   - id: values-file-unreadable
     pattern: 'failed to parse (?P<file><file>): (?:<unread>)'
     what: the values file {file} can't be read
-    next: Mend it. Helm's own words are in the job log.
+    next: Fix it. See helm's error in the job log.
 
   - id: file-missing
     pattern: 'open (?P<file><file>): no such file or directory'
-    what: the file {file} is not there
+    what: the file {file} does not exist
     next: Check the chart and options.valuesFiles.
 
   - id: values-schema
     pattern:
       - 'values don''t meet the specifications of the schema\(s\) in the following chart\(s\):\n(?P<chart><name>):\n'
-    what: the values are not as the schema of the chart {chart} wants them
-    next: Which ones, and what is wrong, stands in the job log.
+    what: the values do not match the schema of the chart {chart}
+    next: The job log shows which values are wrong, and why.
 
   - id: dependencies-missing
     pattern:
@@ -352,21 +352,21 @@ errors:
       - 'fetch missing dependencies: found in Chart\.yaml, but missing in charts/ directory: '
       - '(?P<charts><name>(?:, <name>){0,20})\s*$'
     what: the chart lists charts that are not in its charts directory ({charts})
-    next: See that each is listed by the name in its own Chart.yaml, and that .helmignore does not leave it out.
+    next: Check that each is listed by the name in its own Chart.yaml, and that .helmignore does not leave it out.
 
   - id: subchart-values
     pattern: 'type mismatch on (?P<chart><name>): '
-    what: the values of the subchart {chart} are no map
-    next: "Mend the values: what stands below a subchart's name are its own."
+    what: the values of the subchart {chart} are not a map
+    next: "Fix the values: the key with a subchart's name must contain that subchart's values."
 
   - id: chart-metadata
     pattern: 'validation: chart\.metadata\.(?P<field>[A-Za-z.]{1,60})\b'
-    what: the {field} in Chart.yaml is missing or not right
-    next: Mend it. Helm's own words are in the job log.
+    what: the {field} in Chart.yaml is missing or invalid
+    next: Fix it. See helm's error in the job log.
 
   - id: chart-missing
     pattern: 'Chart\.yaml file is missing|unable to detect chart at |path <quoted> not found'
-    what: "the chart is not there: it has no Chart.yaml"
+    what: "the chart was not found: there is no Chart.yaml"
     next: Check options.chart.
 
   - id: chart-api-version
@@ -376,22 +376,22 @@ errors:
 
   - id: library-chart
     pattern: 'library charts are not installable'
-    what: the chart is a library, which makes no release
+    what: the chart is a library, which can't be installed
     next: Name a chart that uses it.
 
   - id: kube-version
     pattern:
       - 'chart requires kubeVersion: [^\n]{1,200} which is incompatible with Kubernetes '
       - '(?P<found>v\d[0-9A-Za-z.+-]{0,60})'
-    what: the chart does not take Kubernetes {found} (kubeVersion in Chart.yaml)
-    next: Take another version of the chart, or of the cluster.
+    what: the chart does not support Kubernetes {found} (kubeVersion in Chart.yaml)
+    next: Use another version of the chart, or of the cluster.
 
   # --- Repositories and registries
 
   - id: repository-unknown
     pattern: 'repo (?P<repository><name>) not found'
     what: helm knows no chart repository {repository}
-    next: "`helm repo add` it in the job, before sluiceway."
+    next: "Add it with `helm repo add` in the job, before sluiceway."
 
   - id: index-missing
     pattern: 'no cached repo found\.'
@@ -400,7 +400,7 @@ errors:
 
   - id: not-in-index
     pattern: 'chart "<chart>" matching <version> not found in (?P<repository><name>) index\.'
-    what: the chart repository {repository} has no {chart} {version}, as far as helm's copy of its index tells
+    what: the chart repository {repository} has no {chart} {version}, according to helm's copy of its index
     next: Check options.chart and options.version, and run `helm repo update` in the job, before sluiceway.
 
   - id: not-in-registry
@@ -420,18 +420,18 @@ errors:
   - id: digest-mismatch
     pattern: 'chart reference digest mismatch: '
     what: the version has another digest in the registry than options.chart names
-    next: "Check options.chart and options.version: one of them is older, or the version was published anew."
+    next: "Check options.chart and options.version: one of them is older, or the version was published again."
 
   - id: registry-login
     pattern:
       - '<pulls>(?:GET|HEAD) <url>: (?:basic credential not found|response status code 40[13]: |[^\n]{0,200}unauthor)'
-    what: the registry does not hand out {chart} {version} without a login that may
-    next: "`helm registry login` in the job, before sluiceway."
+    what: the registry requires a login with access to {chart} {version}
+    next: "Run `helm registry login` in the job, before sluiceway."
 
   - id: registry-status
     pattern: '<pulls>(?:GET|HEAD) <url>: response status code (?P<status>\d{3}): '
     what: the registry answers {status} for {chart} {version}
-    next: Try again. Helm's own words are in the job log.
+    next: Try again. See helm's error in the job log.
 
   - id: registry-unreachable
     pattern: '<pulls>(?:Get|Head) <url>: '
@@ -440,13 +440,13 @@ errors:
 
   - id: repository-login
     pattern: 'failed to fetch https?://[^\s]{1,600} : 40[13] '
-    what: the chart repository does not hand out the chart without a login that may
-    next: "`helm repo add` it with its credentials in the job, before sluiceway."
+    what: the chart repository requires a login with access to the chart
+    next: "Add it with `helm repo add` and its credentials in the job, before sluiceway."
 
   - id: repository-status
     pattern: 'failed to fetch https?://[^\s]{1,600} : (?P<status>\d{3}) '
     what: the chart repository answers {status} for the chart
-    next: Check options.chart and options.version. Helm's own words are in the job log.
+    next: Check options.chart and options.version. See helm's error in the job log.
 
   - id: repository-unreachable
     pattern:
@@ -458,8 +458,8 @@ errors:
 
   - id: object-too-long
     pattern: 'Error reading input: bufio\.Scanner: token too long'
-    what: an object of more than 10 MiB is more than helm's diff plugin reads
-    next: Make it smaller, or take it out of the chart.
+    what: an object of more than 10 MiB is too large for helm's diff plugin
+    next: Make it smaller, or remove it from the chart.
 
 # Why `helm dependency build` failed.
 dependency-build:
@@ -476,5 +476,5 @@ dependency-build:
 
   - id: dependency-directory
     pattern: 'directory [^\n]{1,1000} not found$'
-    what: a dependency names a directory that is not there
+    what: a dependency names a directory that does not exist
     next: Correct its file:// repository.

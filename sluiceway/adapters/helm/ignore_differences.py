@@ -154,4 +154,6 @@ def find_ignored_fields_risk(
             addresses.append(manifest.address)
     if not addresses:
         return None
-    return f"helm's rollback would reset fields that are left to others: {join_names(addresses)}"
+    return (
+        f"helm's rollback would reset fields in options.ignoreDifferences: {join_names(addresses)}"
+    )

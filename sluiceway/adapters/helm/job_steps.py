@@ -39,8 +39,8 @@ def find_job_problem(runner: str, steps: Sequence[Mapping[str, Any]]) -> str:
         )
     if needs_no_verify and "--verify" not in text and _INSTALLS_PLUGIN_FROM_GIT.search(text):
         return (
-            "installs helm's diff plugin from git, which Helm 4 refuses for want of a signature: "
-            f"add `{NO_VERIFY_FLAG}`"
+            "installs helm's diff plugin from git, which Helm 4 refuses because there is no "
+            f"signature: add `{NO_VERIFY_FLAG}`"
         )
     return ""
 

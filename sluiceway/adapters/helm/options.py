@@ -53,7 +53,7 @@ def _validate_chart(value: str) -> str:
     _check_characters(value)
     if is_local_chart(value):
         if value != value.strip():
-            raise ValueError("ends in white space, which helm drops: take it out")
+            raise ValueError("ends in whitespace, which helm drops: remove it")
         return value
     if re.fullmatch(_REMOTE_CHART, value):
         return value
@@ -63,9 +63,9 @@ def _validate_chart(value: str) -> str:
             "is absolute: write a chart of this repo as `./path`, relative to the stack's directory"
         )
     if value.startswith(("http://", "https://")):
-        raise ValueError("is a URL: let `helm repo add` name its repository, and write `repo/name`")
+        raise ValueError("is a URL: add its repository with `helm repo add`, and write `repo/name`")
     if _TAGGED_OCI_CHART.fullmatch(value):
-        raise ValueError("holds a tag: write the version as `version`")
+        raise ValueError("contains a tag: move it to the option `version`")
     raise ValueError(
         "expected `./path` or `../path` for a chart of this repo, or `repo/name` or "
         "`oci://host/path` for any other"
@@ -76,20 +76,22 @@ def _validate_values_file(value: str) -> str:
     """Reject the paths that helm misreads: it splits the flag as CSV, and tries each as a URL."""
     _check_characters(value)
     if value.strip() == "-":
-        raise ValueError("is `-`, which helm takes for its standard input: name a file")
+        raise ValueError("is `-`, which makes helm read its standard input: name a file")
     if value.startswith("-"):
-        raise ValueError("starts with `-`, as a flag does: write it with `./` before it")
+        raise ValueError("starts with `-`, like a flag: put `./` in front of it")
     if value.startswith("/"):
         raise ValueError("is absolute: write it relative to the stack's directory")
     if ":" in value.partition("/")[0]:
         raise ValueError(
-            "holds a `:`, so that helm takes it for a URL: name a file of this repo, without a `:`"
+            "contains a `:`, so helm treats it as a URL: name a file of this repo, without a `:`"
         )
     if separator := re.search('[,"]', value):
-        raise ValueError(f"holds `{separator[0]}`, at which helm splits the flag: rename the file")
+        raise ValueError(
+            f"contains `{separator[0]}`, at which helm splits the flag: rename the file"
+        )
     if _INVALID_URL_ESCAPE.search(value):
         raise ValueError(
-            "holds a `%` that helm takes for an escape of a URL and can't read: rename the file"
+            "contains a `%` that helm rejects as an invalid URL escape: rename the file"
         )
     if value.endswith("/") or value.rpartition("/")[2] in (".", ".."):
         raise ValueError("names a directory, expected a file")
@@ -98,17 +100,17 @@ def _validate_values_file(value: str) -> str:
 
 def _check_characters(value: str) -> None:
     if not value:
-        raise ValueError("is empty: write it, or leave it out")
+        raise ValueError("is empty: set a value, or remove the key")
     if not value.isprintable():
-        raise ValueError("holds a line break or another character that can't be seen: take it out")
+        raise ValueError("contains a line break or another invisible character: remove it")
     if "\\" in value:
-        raise ValueError("holds a backslash: write forward slashes")
+        raise ValueError("contains a backslash: use forward slashes")
 
 
 def _find_conflicting_options(options: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield each key that conflicts with another, and the problem. ``options`` is not validated."""
     if options.get("waitForJobs") is True and options.get("wait") is False:
-        yield "waitForJobs", "needs `wait`, which is false: take out one of the two"
+        yield "waitForJobs", "needs `wait`, which is false: remove one of the two"
 
     chart = options.get("chart")
     if not isinstance(chart, str):
@@ -117,18 +119,18 @@ def _find_conflicting_options(options: Mapping[str, Any]) -> Iterator[tuple[str,
         if "version" in options:
             yield (
                 "version",
-                "a chart of this repo is deployed as it stands here: leave `version` out",
+                "is not allowed for a local chart, which is deployed as it is: remove it",
             )
     elif "version" not in options and re.fullmatch(_REMOTE_CHART, chart):
-        yield "version", "is required for a chart that is not of this repo: write one exact version"
+        yield "version", "is required for a remote chart: set one exact version"
 
 
 ReleaseName = Annotated[
     str,
     text_of(
         _RELEASE_NAME,
-        "at most 53 lower-case letters, digits, `-` and `.`, a letter or digit first and last and "
-        "around each `.`",
+        "at most 53 lower-case letters, digits, `-` and `.`, with a letter or digit at both ends "
+        "and around each `.`",
     ),
 ]
 ChartName = Annotated[str, Text(_validate_chart, f"{_LOCAL_CHART}|{_REMOTE_CHART}")]

@@ -36,7 +36,7 @@ def explain_stuck_release(client: HelmClient, history: History, last: Release | 
         "tool-error",
         f"the release {target.release} is {history.state} since revision {history.last_revision}: "
         f"{_describe_cause(history)}",
-        f"If nothing is at work on it: {advice}",
+        f"If no other helm is working on it: {advice}",
         detail="release-pending",
         names={"release": target.release, "namespace": target.namespace},
     )
@@ -50,7 +50,7 @@ def check_next_revision_is_free(target: HelmTarget, history: History, live: Clus
     reason = Reason(
         "tool-error",
         f"helm can't read revision {revision} of the release {target.release}, or another deploy "
-        "has just begun it",
+        "has just started it",
         f"If `helm history {target.release} {target.namespace_flag()}` lists it, preview again. "
         f"If not, {_advise_forgetting(target, revision)}",
         names={"release": target.release, "namespace": target.namespace},
@@ -60,16 +60,14 @@ def check_next_revision_is_free(target: HelmTarget, history: History, live: Clus
 
 def _describe_cause(history: History) -> str:
     if history.is_pending:
-        return (
-            "a deploy is at work on it, or could not record its end, and helm refuses the next one"
-        )
+        return "a deploy is still running or could not record its end, so helm refuses the next one"
     if history.state == UNINSTALLED:
         return (
-            "helm sorts revision 9 behind 10, takes the release for installed, and refuses to "
+            "helm sorts revision 9 after 10, so it considers the release installed and refuses to "
             "deploy it"
         )
     if history.state == "uninstalling":
-        return "an uninstall is at work on it, or was cut off, and helm refuses to deploy it"
+        return "an uninstall is still running or was interrupted, so helm refuses to deploy it"
     return "no revision is deployed, and helm refuses to deploy it"
 
 
@@ -78,7 +76,7 @@ def _choose_advice(client: HelmClient, history: History, last: Release) -> str:
     target = client.target
     forget = _advise_forgetting(target, last.revision)
     if history.is_pending and find_objects_with_ignored_fields(target.ignored, last.manifests):
-        return f"{forget} A rollback could reset the fields that are left to others."
+        return f"{forget} A rollback could reset the fields in options.ignoreDifferences."
 
     good_revision = history.find_newest(DEPLOYED) or history.find_newest(SUPERSEDED)
     good = None
@@ -94,7 +92,7 @@ def _choose_advice(client: HelmClient, history: History, last: Release) -> str:
     # If the stuck revision became the deployed one, its outstanding deletes would never happen.
     has_outstanding_deletes = _find_endangered_objects(client, current=good, target=last)
     advice = forget if has_outstanding_deletes else _advise_completing(client, last)
-    return f"{advice} Going back to revision {good.revision} could delete {join_names(endangered)}."
+    return f"{advice} A rollback to revision {good.revision} could delete {join_names(endangered)}."
 
 
 def _advise_completing(client: HelmClient, last: Release) -> str:
@@ -111,12 +109,16 @@ def _advise_completing(client: HelmClient, last: Release) -> str:
 
     rollback = _advise_rollback(target, last.revision)
     if last.state == "pending-install" and any(hook.is_applied_on("install") for hook in hooks):
-        return f"{rollback} It runs no hooks of the install; where they still have to run, {forget}"
+        return (
+            f"{rollback} A rollback does not run the install hooks. If they still have to run, "
+            f"{forget}"
+        )
     if last.state == UNINSTALLED:
         selector = f"--selector=owner=helm,name={target.release}"
         erase = f"`kubectl delete secret {selector} {target.namespace_flag()}`"
         return (
-            f"{rollback} Or, where the history is not needed, {erase} lets a deploy install anew."
+            f"{rollback} Or, if you don't need the history, {erase} lets the next deploy install "
+            "the release again."
         )
     return rollback
 
@@ -136,9 +138,9 @@ def _find_endangered_objects(client: HelmClient, *, current: Release, target: Re
 def _advise_rollback(target: HelmTarget, revision: int) -> str:
     # The revision must be named. By default helm goes back by one, even to a failed revision.
     return (
-        f"`helm rollback {target.release} {revision} {target.namespace_flag()}` puts out revision "
-        f"{revision} again, and deletes nothing. Then preview again, also if that ends with an "
-        "error."
+        f"`helm rollback {target.release} {revision} {target.namespace_flag()}` applies revision "
+        f"{revision} again, and deletes nothing. Then preview again, even if the rollback reports "
+        "an error."
     )
 
 
@@ -146,5 +148,6 @@ def _advise_forgetting(target: HelmTarget, revision: int) -> str:
     secret = revision_ref(target, revision).name
     return (
         f"`kubectl delete secret {secret} {target.namespace_flag()}` makes helm forget revision "
-        f"{revision}, and leaves every object as it is. Then `sluiceway drift` shows what is to do."
+        f"{revision}, and leaves every object as it is. Then `sluiceway drift` shows what is left "
+        "to do."
     )

@@ -75,7 +75,7 @@ def read_release_outcome(client: HelmClient, outcome: Outcome) -> Release | None
         next_step = (
             f"See `helm get all {name} {flag}`. If a stored revision is damaged, `kubectl delete "
             f"secret sh.helm.release.v1.{name}.v<revision> {flag}` makes helm forget it, and "
-            "leaves every object as it is. If not, report it."
+            "leaves every object as it is. Otherwise, report the problem."
         )
         raise StepFailed(replace(error.reason, next_step=next_step)) from None
 

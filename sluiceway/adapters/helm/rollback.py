@@ -24,7 +24,7 @@ def find_undo_risk(
 ) -> str | None:
     """Describe what undoing this deploy could destroy. Return None if undoing it is safe."""
     if history.state == UNINSTALLED:
-        return "helm's uninstall would erase the history that was kept"
+        return "helm's uninstall would erase the release's kept history"
 
     event: Event
     if history.states:
@@ -41,19 +41,19 @@ def find_undo_risk(
     refs = [manifest.ref for manifest in deleted if manifest.key not in approved]
     refs += find_deleted_claims(rendered, stored)
     if existing := describe_existing(refs, live):
-        return f"helm's {undo} could delete what was there before: {join_names(existing)}"
+        return f"helm's {undo} could delete objects that existed before: {join_names(existing)}"
     return None
 
 
 def _find_wrong_rollback_target(history: History) -> str | None:
     deployed = history.find_newest(DEPLOYED)
     if deployed is None:
-        return "no revision is deployed that helm could go back to"
+        return "no revision is deployed that helm could roll back to"
 
     # A rollback that fails marks the failed revision as superseded, and helm then prefers that.
     target = history.find_newest(DEPLOYED, SUPERSEDED)
     if target != deployed:
-        return f"helm would go back to revision {target}, which is not the deployed one"
+        return f"helm would roll back to revision {target}, which is not the deployed one"
     return None
 
 
@@ -78,7 +78,7 @@ def describe_existing(refs: Sequence[ObjectRef], live: ClusterState) -> list[str
         if live.get(ref):
             addresses.append(ref.address)
         elif ref in live.denied:
-            addresses.append(f"{ref.address} (may not be read)")
+            addresses.append(f"{ref.address} (no permission to read it)")
     return addresses
 
 

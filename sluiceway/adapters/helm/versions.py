@@ -82,7 +82,7 @@ def _plugin_requirement(helm_major: int | None) -> VersionRequirement:
         tool=commands.PLUGIN_NAME,
         minimum=commands.OLDEST_PLUGIN,
         expected_output=f"one like {format_version(commands.OLDEST_PLUGIN)}",
-        check_hint="Check that HELM_PLUGINS holds databus23/helm-diff",
+        check_hint="Check that HELM_PLUGINS contains databus23/helm-diff",
         upgrade_hint=f"Run `helm plugin uninstall diff`, then {install}.",
         names={"tool": commands.PLUGIN_NAME},
     )
@@ -114,9 +114,9 @@ def known_bug_warning(outcome: Outcome) -> str:
     if version is None or not version.is_older_than(_OLDEST_SAFE_HELM):
         return ""
     if version.numbers == (3, 18, 0):
-        bug = "renders some charts wrongly: it takes the number 0 in values for true"
+        bug = "renders some charts wrongly: it treats the number 0 in values as true"
     else:
-        bug = "has known security faults in reading charts"
+        bug = "has known security flaws in how it reads charts"
     return (
         f"warning: helm v{format_version(version.numbers)} {bug}. Install "
         f"v{format_version(_OLDEST_SAFE_HELM)} or newer."

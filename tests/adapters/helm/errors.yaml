@@ -7,7 +7,7 @@ chart.apiversion-diff:
   what: the chart's apiVersion is not one that helm knows
 chart.badversion-diff:
   entry: chart-metadata
-  what: the version in Chart.yaml is missing or not right
+  what: the version in Chart.yaml is missing or invalid
   names: {field: version}
 chart.dependency-diff:
   entry: dependencies-missing
@@ -23,36 +23,36 @@ chart.dependency-upgrade:
   names: {charts: "sub, other"}
 chart.kube-diff-3.18.0:
   entry: kube-version
-  what: the chart does not take Kubernetes v1.34.4 (kubeVersion in Chart.yaml)
+  what: the chart does not support Kubernetes v1.34.4 (kubeVersion in Chart.yaml)
   names: {found: v1.34.4}
 chart.kube-diff-4.3.0:
   entry: kube-version
-  what: the chart does not take Kubernetes v1.37.2 (kubeVersion in Chart.yaml)
+  what: the chart does not support Kubernetes v1.37.2 (kubeVersion in Chart.yaml)
   names: {found: v1.37.2}
 chart.library-diff:
   entry: library-chart
-  what: the chart is a library, which makes no release
+  what: the chart is a library, which can't be installed
 chart.nodirectory-diff:
   entry: chart-missing
-  what: "the chart is not there: it has no Chart.yaml"
+  what: "the chart was not found: there is no Chart.yaml"
 chart.noname-diff:
   entry: chart-metadata
-  what: the name in Chart.yaml is missing or not right
+  what: the name in Chart.yaml is missing or invalid
   names: {field: name}
 chart.none-diff:
   entry: chart-missing
-  what: "the chart is not there: it has no Chart.yaml"
+  what: "the chart was not found: there is no Chart.yaml"
 chart.noversion-diff:
   entry: chart-metadata
-  what: the version in Chart.yaml is missing or not right
+  what: the version in Chart.yaml is missing or invalid
   names: {field: version}
 chart.schema-diff:
   entry: values-schema
-  what: the values are not as the schema of the chart web wants them
+  what: the values do not match the schema of the chart web
   names: {chart: web}
 chart.schema-upgrade:
   entry: values-schema
-  what: the values are not as the schema of the chart web wants them
+  what: the values do not match the schema of the chart web
   names: {chart: web}
 chart.yaml-diff:
   entry: chart-file-unreadable
@@ -117,26 +117,26 @@ conflict-cluster.upgrade:
   entry: conflict
   detail: rollback-failed
   what: >-
-    another field manager (kubectl-label, kubectl-patch) holds metadata.labels.l, rules in ClusterRole units-role, which
+    another field manager (kubectl-label, kubectl-patch) owns metadata.labels.l, rules in ClusterRole units-role, which
     the chart sets; the rollback failed too
   names: {manager: "kubectl-label, kubectl-patch", field: "metadata.labels.l, rules", object: ClusterRole units-role}
 conflict.fields:
   entry: conflict
   detail: rollback-failed
   what: >-
-    another field manager (kubectl-patch) holds data.k, data.l in ConfigMap settings, which the chart sets; the rollback
+    another field manager (kubectl-patch) owns data.k, data.l in ConfigMap settings, which the chart sets; the rollback
     failed too
   names: {manager: kubectl-patch, field: "data.k, data.l", object: ConfigMap settings}
 conflict.fields-plain:
   entry: conflict
   detail: conflict
-  what: another field manager (kubectl-patch) holds data.k, data.l in ConfigMap settings, which the chart sets
+  what: another field manager (kubectl-patch) owns data.k, data.l in ConfigMap settings, which the chart sets
   names: {manager: kubectl-patch, field: "data.k, data.l", object: ConfigMap settings}
 conflict.list:
   entry: conflict
   detail: rollback-failed
   what: >-
-    another field manager (kubectl-label, kubectl-set) holds metadata.labels.l, spec.template.spec.containers[].image,
+    another field manager (kubectl-label, kubectl-set) owns metadata.labels.l, spec.template.spec.containers[].image,
     spec.template.spec.containers[].env[].value in Deployment web, which the chart sets; the rollback failed too
   names:
     manager: kubectl-label, kubectl-set
@@ -146,19 +146,19 @@ conflict.managers:
   entry: conflict
   detail: rollback-failed
   what: >-
-    another field manager (kubectl-patch, team-a) holds data.k, data.l in ConfigMap settings, which the chart sets; the
+    another field manager (kubectl-patch, team-a) owns data.k, data.l in ConfigMap settings, which the chart sets; the
     rollback failed too
   names: {manager: "kubectl-patch, team-a", field: "data.k, data.l", object: ConfigMap settings}
 conflict.managers-plain:
   entry: conflict
   detail: conflict
-  what: another field manager (kubectl-patch, team-a) holds data.k, data.l in ConfigMap settings, which the chart sets
+  what: another field manager (kubectl-patch, team-a) owns data.k, data.l in ConfigMap settings, which the chart sets
   names: {manager: "kubectl-patch, team-a", field: "data.k, data.l", object: ConfigMap settings}
 conflict.objects:
   entry: conflict
   detail: rollback-failed
   what: >-
-    another field manager (kubectl-patch, kubectl-set) holds data.k, spec.template.spec.containers[].image,
+    another field manager (kubectl-patch, kubectl-set) owns data.k, spec.template.spec.containers[].image,
     spec.template.spec.containers[].env[].value in ConfigMap settings, Deployment web, which the chart sets; the
     rollback failed too
   names:
@@ -169,7 +169,7 @@ conflict.objects-plain:
   entry: conflict
   detail: conflict
   what: >-
-    another field manager (kubectl-patch, kubectl-set) holds data.k, spec.template.spec.containers[].image,
+    another field manager (kubectl-patch, kubectl-set) owns data.k, spec.template.spec.containers[].image,
     spec.template.spec.containers[].env[].value in ConfigMap settings, Deployment web, which the chart sets
   names:
     manager: kubectl-patch, kubectl-set
@@ -179,28 +179,28 @@ conflict.one:
   entry: conflict
   detail: rollback-failed
   what: >-
-    another field manager (kubectl-patch) holds data.k in ConfigMap settings, which the chart sets; the rollback failed
+    another field manager (kubectl-patch) owns data.k in ConfigMap settings, which the chart sets; the rollback failed
     too
   names: {manager: kubectl-patch, field: data.k, object: ConfigMap settings}
 conflict.one-plain:
   entry: conflict
   detail: conflict
-  what: another field manager (kubectl-patch) holds data.k in ConfigMap settings, which the chart sets
+  what: another field manager (kubectl-patch) owns data.k in ConfigMap settings, which the chart sets
   names: {manager: kubectl-patch, field: data.k, object: ConfigMap settings}
 conflict.secret:
   entry: conflict
   detail: rollback-failed
-  what: another field manager (kubectl-patch) holds data in Secret token, which the chart sets; the rollback failed too
+  what: another field manager (kubectl-patch) owns data in Secret token, which the chart sets; the rollback failed too
   names: {manager: kubectl-patch, field: data, object: Secret token}
 conflict.secret-fields:
   entry: conflict
   detail: rollback-failed
-  what: another field manager (kubectl-patch) holds data in Secret token, which the chart sets; the rollback failed too
+  what: another field manager (kubectl-patch) owns data in Secret token, which the chart sets; the rollback failed too
   names: {manager: kubectl-patch, field: data, object: Secret token}
 conflict.secret-plain:
   entry: conflict
   detail: conflict
-  what: another field manager (kubectl-patch) holds data in Secret token, which the chart sets
+  what: another field manager (kubectl-patch) owns data in Secret token, which the chart sets
   names: {manager: kubectl-patch, field: data, object: Secret token}
 crds.invalid:
   entry: invalid
@@ -214,7 +214,7 @@ crds.invalid:
     field: metadata.name, spec.versions, status.storedVersions
 crds.yaml:
   entry: object-unreadable
-  what: in crds/c.yaml, the chart holds an object that helm can't read
+  what: in crds/c.yaml, the chart contains an object that helm can't read
   names: {file: crds/c.yaml}
 damaged.all:
   entry: revisions-unreadable
@@ -225,7 +225,7 @@ damaged.all:
 damaged.last:
   entry: revision-exists
   detail: release-pending
-  what: "the next revision of the release web is there already: another deploy made it, or helm can't read it"
+  what: "the next revision of the release web already exists: another deploy created it, or helm can't read it"
   next: >-
     Preview again. If `helm history web --namespace=shop` lacks the revision of the last Secret
     sh.helm.release.v1.web.v…, delete that Secret: every object stays as it is.
@@ -259,7 +259,7 @@ denied-webhook.down-4.3.0:
   detail: rollback-failed
   what: the admission webhook units.example.com can't be called; the rollback failed too
   next: >-
-    Check that the webhook's server is running. The job log shows why the call failed. Then preview again: it says how to go on.
+    Check that the webhook's server is running. The job log shows why the call failed. Then preview again to see how to continue.
   names: {object: settings, kind: ConfigMap, webhook: units.example.com}
 denied-webhook.lines:
   entry: webhook-denies
@@ -279,7 +279,7 @@ denied-webhook.upgrade:
 dependency-build.directory:
   entry: dependency-directory
   kind: preparation-failed
-  what: a dependency names a directory that is not there
+  what: a dependency names a directory that does not exist
   names: {chart: web}
 dependency-build.other:
   kind: preparation-failed
@@ -299,13 +299,13 @@ forbidden-delete.upgrade:
   entry: no-right
   detail: rollback-failed
   what: the kubeconfig's user may not delete configmaps (second); the rollback failed too
-  next: "Grant that permission. See Permissions in the docs. Then preview again: it says how to go on."
+  next: "Grant that permission. See Permissions in the docs. Then preview again to see how to continue."
   names: {resource: configmaps, object: second, verb: delete}
 forbidden.install-3.18.0:
   entry: no-right
   detail: rollback-failed
-  what: the kubeconfig's user may not create configmaps; the uninstall of what it had installed failed too
-  next: "Grant that permission. See Permissions in the docs. Then preview again: it says how to go on from what is left."
+  what: the kubeconfig's user may not create configmaps; uninstalling the release failed too
+  next: "Grant that permission. See Permissions in the docs. Then preview again to see what is left and how to continue."
   names: {resource: configmaps, verb: create}
 forbidden.install-4.3.0:
   entry: no-right
@@ -346,12 +346,12 @@ forbidden.upgrade-4.3.0:
   entry: no-right
   detail: rollback-failed
   what: the kubeconfig's user may not patch configmaps (settings); the rollback failed too
-  next: "Grant that permission. See Permissions in the docs. Then preview again: it says how to go on."
+  next: "Grant that permission. See Permissions in the docs. Then preview again to see how to continue."
   names: {resource: configmaps, object: settings, verb: patch}
 forced-on-csa.upgrade:
   detail: rollback-failed
-  what: it failed for a reason that stands in the job log; the rollback failed too
-  next: "Mend what it was. Then preview again: it says how to go on."
+  what: it failed with an error that Sluiceway does not know; the rollback failed too
+  next: "Fix the error that the job log shows. Then preview again to see how to continue."
 hook-broken.invalid:
   entry: invalid
   what: >-
@@ -388,7 +388,7 @@ hook-broken.kind:
 hook-exists.upgrade:
   entry: already-exists
   what: >-
-    in its pre-upgrade hooks (app/templates/all.yaml), jobs.batch web-migrate is there already; the release was rolled
+    in its pre-upgrade hooks (app/templates/all.yaml), jobs.batch web-migrate already exists; the release was rolled
     back
   names: {file: app/templates/all.yaml, resource: jobs.batch, object: web-migrate, hook: pre-upgrade}
 hook-failed.post-upgrade-3.18.0:
@@ -431,7 +431,7 @@ invalid-field.name-3.18.0:
   entry: invalid
   detail: rollback-failed
   what: "the cluster refuses ConfigMap CANARY_Name as invalid: metadata.name; the rollback failed too"
-  next: "The job log shows why. Then preview again: it says how to go on."
+  next: "The job log shows why. Then preview again to see how to continue."
   names: {kind: ConfigMap, object: CANARY_Name, field: metadata.name}
 invalid-field.name-4.3.0:
   entry: invalid
@@ -440,38 +440,38 @@ invalid-field.name-4.3.0:
 invalid-field.secret-3.18.0:
   entry: wrong-type-client-side
   detail: rollback-failed
-  what: "the cluster can't read the Secret: a value is not of the type that its field has; the rollback failed too"
+  what: "the cluster can't read the Secret: a value has the wrong type for its field; the rollback failed too"
   next: >-
-    Which field and why stands in the job log. Then preview again: it says how to go on.
+    The job log shows the field and the problem. Then preview again to see how to continue.
   names: {kind: Secret}
 invalid-field.secret-4.3.0:
   entry: wrong-type
   what: >-
-    the cluster can't read the Secret s: a value is not of the type that its field has; the release was rolled back
+    the cluster can't read the Secret s: a value has the wrong type for its field; the release was rolled back
   names: {object: s, kind: Secret}
 invalid-field.secret-number-3.18.0:
   entry: wrong-type-client-side
   detail: rollback-failed
-  what: "the cluster can't read the Secret: a value is not of the type that its field has; the rollback failed too"
+  what: "the cluster can't read the Secret: a value has the wrong type for its field; the rollback failed too"
   next: >-
-    Which field and why stands in the job log. Then preview again: it says how to go on.
+    The job log shows the field and the problem. Then preview again to see how to continue.
   names: {kind: Secret}
 invalid-field.secret-number-4.3.0:
   entry: wrong-type
   what: >-
-    the cluster can't read the Secret s: a value is not of the type that its field has; the release was rolled back
+    the cluster can't read the Secret s: a value has the wrong type for its field; the release was rolled back
   names: {object: s, kind: Secret}
 invalid-field.type-3.18.0:
   entry: wrong-type-client-side
   detail: rollback-failed
-  what: "the cluster can't read the Deployment: a value is not of the type that its field has; the rollback failed too"
+  what: "the cluster can't read the Deployment: a value has the wrong type for its field; the rollback failed too"
   next: >-
-    Which field and why stands in the job log. Then preview again: it says how to go on.
+    The job log shows the field and the problem. Then preview again to see how to continue.
   names: {kind: Deployment}
 invalid-field.type-4.3.0:
   entry: wrong-type
   what: >-
-    the cluster can't read the Deployment web: a value is not of the type that its field has; the release was rolled
+    the cluster can't read the Deployment web: a value has the wrong type for its field; the release was rolled
     back
   names: {object: web, kind: Deployment}
 invalid-field.upgrade-3.18.0:
@@ -509,29 +509,29 @@ kind-unknown.upgrade:
   names: {kind: Widget, version: example.com/v1}
 name-in-use.upgrade:
   entry: name-in-use
-  what: "helm set out to install the release web, which is there: a deploy was faster, or an old revision misled it"
+  what: "helm tried to install the release web, which exists: another deploy was faster, or an old revision misled helm"
   next: >-
-    Preview again. If it stays so, `kubectl delete secret --selector=owner=helm,name=web,status=uninstalled
+    Preview again. If this persists, `kubectl delete secret --selector=owner=helm,name=web,status=uninstalled
     --namespace=shop` makes helm forget that revision, and leaves every object as it is.
 namespace-missing.other-install-3.18.0:
   entry: other-namespace-missing
   detail: namespace-missing
-  what: the namespace elsewhere, which an object of the chart names, is not there; the release was uninstalled
+  what: the namespace elsewhere, which an object of the chart names, does not exist; the release was uninstalled
   names: {namespace: elsewhere}
 namespace-missing.other-install-4.3.0:
   entry: other-namespace-missing
   detail: namespace-missing
-  what: the namespace elsewhere, which an object of the chart names, is not there; the release was uninstalled
+  what: the namespace elsewhere, which an object of the chart names, does not exist; the release was uninstalled
   names: {object: settings, kind: ConfigMap, namespace: elsewhere}
 namespace-missing.other-upgrade-3.18.0:
   entry: other-namespace-missing
   detail: namespace-missing
-  what: the namespace elsewhere, which an object of the chart names, is not there; the release was rolled back
+  what: the namespace elsewhere, which an object of the chart names, does not exist; the release was rolled back
   names: {namespace: elsewhere}
 namespace-missing.other-upgrade-4.3.0:
   entry: other-namespace-missing
   detail: namespace-missing
-  what: the namespace elsewhere, which an object of the chart names, is not there; the release was rolled back
+  what: the namespace elsewhere, which an object of the chart names, does not exist; the release was rolled back
   names: {object: settings, kind: ConfigMap, namespace: elsewhere}
 namespace-missing.upgrade:
   entry: release-namespace-missing
@@ -541,30 +541,30 @@ namespace-missing.upgrade:
 no-good-revision.upgrade-3.18.0:
   entry: deadline
   detail: rollback-failed
-  what: something was not ready in time; no revision was ever deployed, so there was none to go back to
+  what: something was not ready in time; no revision was ever deployed, so there was none to roll back to
   next: >-
     Look at it in the cluster. If it only needs longer, raise timeout in the stack's options (5 minutes by default), and
     deployTimeout if that is set. Then deploy again.
 no-good-revision.upgrade-4.3.0:
   entry: object-not-ready
   detail: rollback-failed
-  what: Deployment web was not ready in time; no revision was ever deployed, so there was none to go back to
+  what: Deployment web was not ready in time; no revision was ever deployed, so there was none to roll back to
   next: >-
     Look at it in the cluster. If it only needs longer, raise timeout in the stack's options (5 minutes by default), and
     deployTimeout if that is set. Then deploy again.
   names: {kind: Deployment, object: web}
 not-found.get:
   entry: release-not-found
-  what: the release web is not there
+  what: the release web does not exist
 not-found.history:
   entry: release-not-found
-  what: the release web is not there
+  what: the release web does not exist
 not-found.metadata:
   entry: release-not-found
-  what: the release web is not there
+  what: the release web does not exist
 not-ours.cluster:
   entry: not-owned
-  what: "ClusterRole view is there already, and is not this release's: it is not marked as helm's"
+  what: "ClusterRole view already exists and is not part of this release: it lacks helm's label or annotations"
   next: >-
     Use other names in the chart, or let the release adopt the existing objects: `kubectl label clusterrole/view --overwrite
     app.kubernetes.io/managed-by=Helm` and `kubectl annotate clusterrole/view --overwrite meta.helm.sh/release-name=web
@@ -572,7 +572,7 @@ not-ours.cluster:
   names: {kind: ClusterRole, object: view}
 not-ours.diff:
   entry: not-owned
-  what: "ConfigMap settings is there already, and is not this release's: it is not marked as helm's"
+  what: "ConfigMap settings already exists and is not part of this release: it lacks helm's label or annotations"
   next: >-
     Use other names in the chart, or let the release adopt the existing objects: `kubectl label configmap/settings
     --namespace=units-helm --overwrite app.kubernetes.io/managed-by=Helm` and `kubectl annotate configmap/settings
@@ -580,7 +580,7 @@ not-ours.diff:
   names: {kind: ConfigMap, object: settings, namespace: units-helm}
 not-ours.install:
   entry: not-owned
-  what: "ConfigMap settings is there already, and is not this release's: it is not marked as helm's"
+  what: "ConfigMap settings already exists and is not part of this release: it lacks helm's label or annotations"
   next: >-
     Use other names in the chart, or let the release adopt the existing objects: `kubectl label configmap/settings
     --namespace=units-helm --overwrite app.kubernetes.io/managed-by=Helm` and `kubectl annotate configmap/settings
@@ -588,15 +588,15 @@ not-ours.install:
   names: {kind: ConfigMap, object: settings, namespace: units-helm}
 not-ours.other:
   entry: not-owned
-  what: "ConfigMap settings is there already, and is not this release's: it belongs to the release web"
+  what: "ConfigMap settings already exists and is not part of this release: it belongs to the release web"
   names: {kind: ConfigMap, object: settings, namespace: units-helm, owner: web}
 not-ours.other-diff:
   entry: not-owned
-  what: "ConfigMap settings is there already, and is not this release's: it belongs to the release web"
+  what: "ConfigMap settings already exists and is not part of this release: it belongs to the release web"
   names: {kind: ConfigMap, object: settings, namespace: units-helm, owner: web}
 not-ours.update:
   entry: not-owned
-  what: "ConfigMap second is there already, and is not this release's: it is not marked as helm's"
+  what: "ConfigMap second already exists and is not part of this release: it lacks helm's label or annotations"
   next: >-
     Use other names in the chart, or let the release adopt the existing objects: `kubectl label configmap/second
     --namespace=units-helm --overwrite app.kubernetes.io/managed-by=Helm` and `kubectl annotate configmap/second
@@ -605,23 +605,23 @@ not-ours.update:
 pending.install:
   entry: operation-in-progress
   detail: release-pending
-  what: a deploy is at work on the release web, or was killed half-way, and helm refuses the next one
+  what: another deploy of the release webis running or was killed, so helm refuses the next one
   names: {release: web, namespace: shop}
 pending.rollback:
   entry: operation-in-progress
   detail: release-pending
-  what: a deploy is at work on the release web, or was killed half-way, and helm refuses the next one
+  what: another deploy of the release webis running or was killed, so helm refuses the next one
   names: {release: web, namespace: shop}
 pending.upgrade:
   entry: operation-in-progress
   detail: release-pending
-  what: a deploy is at work on the release web, or was killed half-way, and helm refuses the next one
+  what: another deploy of the release webis running or was killed, so helm refuses the next one
   names: {release: web, namespace: shop}
 plugin.missing:
   kind: tool-missing
-  what: "helm diff plugin can't be started: helm knows no command diff"
+  what: "helm diff plugin can't be started: helm has no command diff"
   next: >-
-    Run `helm plugin install https://github.com/databus23/helm-diff --version v3.15.11`, with Helm 4 `helm plugin
+    Run `helm plugin install https://github.com/databus23/helm-diff --version v3.15.11`, or with Helm 4 `helm plugin
     install https://github.com/databus23/helm-diff --version v3.15.11 --verify=false`; helm looks for it in
     HELM_PLUGINS.
   names: {tool: helm diff plugin, needed: 3.15.11}
@@ -629,25 +629,25 @@ plugin.not-executable:
   kind: tool-missing
   what: "helm diff plugin can't be started: permission denied"
   next: >-
-    Run `helm plugin install https://github.com/databus23/helm-diff --version v3.15.11`, with Helm 4 `helm plugin
+    Run `helm plugin install https://github.com/databus23/helm-diff --version v3.15.11`, or with Helm 4 `helm plugin
     install https://github.com/databus23/helm-diff --version v3.15.11 --verify=false`; helm looks for it in
     HELM_PLUGINS.
   names: {tool: helm diff plugin, needed: 3.15.11}
 plugin.too-long:
   entry: object-too-long
-  what: an object of more than 10 MiB is more than helm's diff plugin reads
+  what: an object of more than 10 MiB is too large for helm's diff plugin
 reference.closed-template:
   entry: repository-unreachable
   what: the chart's repository or registry can't be reached
 reference.locked-diff:
   entry: repository-login
-  what: the chart repository does not hand out the chart without a login that may
+  what: the chart repository requires a login with access to the chart
 reference.nocache-diff:
   entry: index-missing
   what: helm has no index of the chart repository
 reference.nochart-diff:
   entry: not-in-index
-  what: the chart repository units has no nope 0.1.0, as far as helm's copy of its index tells
+  what: the chart repository units has no nope 0.1.0, according to helm's copy of its index
   names: {chart: nope, version: 0.1.0, repository: units}
 reference.nofile-template:
   entry: repository-status
@@ -659,7 +659,7 @@ reference.norepo-diff:
   names: {repository: nowhere}
 reference.noversion-diff:
   entry: not-in-index
-  what: the chart repository units has no web 9.9.9, as far as helm's copy of its index tells
+  what: the chart repository units has no web 9.9.9, according to helm's copy of its index
   names: {chart: web, version: 9.9.9, repository: units}
 reference.oci-broken-diff:
   entry: registry-status
@@ -667,11 +667,11 @@ reference.oci-broken-diff:
   names: {chart: localhost/broken/web, version: 0.1.0, status: "500"}
 reference.oci-denied-diff:
   entry: registry-login
-  what: the registry does not hand out localhost/denied/web 0.1.0 without a login that may
+  what: the registry requires a login with access to localhost/denied/web 0.1.0 
   names: {chart: localhost/denied/web, version: 0.1.0}
 reference.oci-locked-diff:
   entry: registry-login
-  what: the registry does not hand out localhost/locked/web 0.1.0 without a login that may
+  what: the registry requires a login with access to localhost/locked/web 0.1.0 
   names: {chart: localhost/locked/web, version: 0.1.0}
 reference.oci-nodigest-template:
   entry: digest-not-in-registry
@@ -705,14 +705,14 @@ rollback-timeout.upgrade-3.18.0:
   what: something was not ready in time; the rollback failed too
   next: >-
     Look at it in the cluster. If it only needs longer, raise timeout in the stack's options (5 minutes by default), and
-    deployTimeout if that is set. Then preview again: it says how to go on.
+    deployTimeout if that is set. Then preview again to see how to continue.
 rollback-timeout.upgrade-4.3.0:
   entry: object-not-ready
   detail: rollback-failed
   what: Deployment web was not ready in time; the rollback failed too
   next: >-
     Look at it in the cluster. If it only needs longer, raise timeout in the stack's options (5 minutes by default), and
-    deployTimeout if that is set. Then preview again: it says how to go on.
+    deployTimeout if that is set. Then preview again to see how to continue.
   names: {kind: Deployment, object: web}
 rolled-back-immutable-configmap.three-way:
   entry: immutable-field
@@ -776,7 +776,7 @@ serviceaccount.upgrade-3.18.0:
     a Pod needs the ServiceAccount mysa, which does not exist yet, so its dry run fails; the rollback
     failed too
   next: >-
-    Move the ServiceAccount to a separate stack, and list that stack in dependsOn. Then preview again: it says how to go on.
+    Move the ServiceAccount to a separate stack, and list that stack in dependsOn. Then preview again to see how to continue.
   names: {object: mysa}
 serviceaccount.upgrade-4.3.0:
   entry: service-account-missing
@@ -807,15 +807,15 @@ statefulset.upgrade:
   names: {kind: StatefulSet, object: db}
 template.annotations-diff:
   entry: template-no-yaml
-  what: the chart's template web/templates/cm.yaml renders something that is no YAML of an object
+  what: the chart's template web/templates/cm.yaml renders something that is not the YAML of an object
   names: {file: web/templates/cm.yaml}
 template.fail-diff:
   entry: template-fails
-  what: the chart's template web/templates/cm.yaml (line 1) ends the render by itself (`fail` or `required`)
+  what: the chart's template web/templates/cm.yaml (line 1) stops the render (`fail` or `required`)
   names: {file: web/templates/cm.yaml, line: "1"}
 template.function-diff:
   entry: template-syntax
-  what: the chart's template web/templates/cm.yaml (line 1) is no Go template
+  what: the chart's template web/templates/cm.yaml (line 1) is not a valid Go template
   names: {file: web/templates/cm.yaml, line: "1"}
 template.helper-diff:
   entry: template-execution
@@ -827,17 +827,17 @@ template.include-diff:
   names: {file: web/templates/cm.yaml, line: "1"}
 template.kind-diff:
   entry: schema-violated
-  what: the chart renders an object that is not as the cluster's schema wants it
+  what: the chart renders an object that does not match the cluster's schema
 template.labels-diff:
   entry: object-unreadable
-  what: the chart holds an object that helm can't read
+  what: the chart contains an object that helm can't read
 template.name-diff:
   entry: template-fails
-  what: a template of the chart (line 1) ends the render by itself (`fail` or `required`)
+  what: a template of the chart (line 1) stops the render (`fail` or `required`)
   names: {line: "1"}
 template.nested-diff:
   entry: template-fails
-  what: the chart's template web/templates/a/b/cm.yaml (line 3) ends the render by itself (`fail` or `required`)
+  what: the chart's template web/templates/a/b/cm.yaml (line 3) stops the render (`fail` or `required`)
   names: {file: web/templates/a/b/cm.yaml, line: "3"}
 template.nil-diff:
   entry: template-execution
@@ -853,23 +853,23 @@ template.nil-upgrade:
   names: {file: web/templates/cm.yaml, line: "1"}
 template.parse-diff:
   entry: template-syntax
-  what: the chart's template web/templates/cm.yaml (line 1) is no Go template
+  what: the chart's template web/templates/cm.yaml (line 1) is not a valid Go template
   names: {file: web/templates/cm.yaml, line: "1"}
 template.required-diff:
   entry: template-fails
-  what: the chart's template web/templates/cm.yaml (line 5) ends the render by itself (`fail` or `required`)
+  what: the chart's template web/templates/cm.yaml (line 5) stops the render (`fail` or `required`)
   names: {file: web/templates/cm.yaml, line: "5"}
 template.required-template:
   entry: template-fails
-  what: the chart's template web/templates/cm.yaml (line 5) ends the render by itself (`fail` or `required`)
+  what: the chart's template web/templates/cm.yaml (line 5) stops the render (`fail` or `required`)
   names: {file: web/templates/cm.yaml, line: "5"}
 template.required-upgrade:
   entry: template-fails
-  what: the chart's template web/templates/cm.yaml (line 5) ends the render by itself (`fail` or `required`)
+  what: the chart's template web/templates/cm.yaml (line 5) stops the render (`fail` or `required`)
   names: {file: web/templates/cm.yaml, line: "5"}
 template.subchart-diff:
   entry: template-fails
-  what: the chart's template web/charts/sub/templates/x.yaml (line 1) ends the render by itself (`fail` or `required`)
+  what: the chart's template web/charts/sub/templates/x.yaml (line 1) stops the render (`fail` or `required`)
   names: {file: web/charts/sub/templates/x.yaml, line: "1"}
 template.type-diff:
   entry: template-execution
@@ -877,11 +877,11 @@ template.type-diff:
   names: {file: web/templates/cm.yaml, line: "4"}
 template.type-of-subchart-diff:
   entry: subchart-values
-  what: the values of the subchart sub are no map
+  what: the values of the subchart sub are not a map
   names: {chart: sub}
 template.value-in-warning-diff:
   entry: template-fails
-  what: the chart's template web/templates/cm.yaml (line 1) ends the render by itself (`fail` or `required`)
+  what: the chart's template web/templates/cm.yaml (line 1) stops the render (`fail` or `required`)
   names: {file: web/templates/cm.yaml, line: "1"}
 template.values-diff:
   entry: chart-file-unreadable
@@ -893,15 +893,15 @@ template.valuesfile-diff:
   names: {file: v.yaml}
 template.valuesfile-missing-diff:
   entry: file-missing
-  what: the file nowhere.yaml is not there
+  what: the file nowhere.yaml does not exist
   names: {file: nowhere.yaml}
 template.warned-diff:
   entry: template-fails
-  what: the chart's template web/charts/sub/templates/x.yaml (line 1) ends the render by itself (`fail` or `required`)
+  what: the chart's template web/charts/sub/templates/x.yaml (line 1) stops the render (`fail` or `required`)
   names: {file: web/charts/sub/templates/x.yaml, line: "1"}
 template.yaml-diff:
   entry: template-no-yaml
-  what: the chart's template web/templates/cm.yaml renders something that is no YAML of an object
+  what: the chart's template web/templates/cm.yaml renders something that is not the YAML of an object
   names: {file: web/templates/cm.yaml}
 terminating.install:
   entry: namespace-terminating
@@ -929,5 +929,5 @@ uninstalled-timeout.upgrade-4.3.0:
 uninstalling.upgrade:
   entry: no-deployed-revision
   detail: release-pending
-  what: the release web has no revision that is deployed
+  what: the release web has no deployed revision
   names: {release: web, namespace: shop}

@@ -10,19 +10,20 @@ from sluiceway.config.discovery import Discovered, discover
 from sluiceway.model.stacks import Stack
 
 RELEASE = (
-    "expected at most 53 lower-case letters, digits, `-` and `.`, a letter or digit first and last and around each `.`"
+    "expected at most 53 lower-case letters, digits, `-` and `.`, with a letter or digit at both ends and around each "
+    "`.`"
 )
 EXACT = "expected one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`"
-NO_VERSION = "a chart of this repo is deployed as it stands here: leave `version` out"
+NO_VERSION = "is not allowed for a local chart, which is deployed as it is: remove it"
 UNKNOWN = (
     "unknown key; did you mean `createNamespace`? "
     "Known here: release, namespace, context, chart, version, valuesFiles, createNamespace, ignoreDifferences, wait, "
     "waitForJobs, timeout, rollback"
 )
-NEEDS_VERSION = "is required for a chart that is not of this repo: write one exact version"
+NEEDS_VERSION = "is required for a remote chart: set one exact version"
 THERE_TOO = (
-    "charts/api stands in the stack's directory too, and helm would take that: write `./charts/api` and no version "
-    "for it, or rename it"
+    "charts/api also exists in the stack's directory, and helm would use that: write `./charts/api` without a version, "
+    "or rename it"
 )
 NEEDS_CHART = (
     "is required: a local chart, as `./path` or `../path` from the stack's directory, or a remote one, as "
@@ -103,24 +104,27 @@ def test_everything_that_is_wrong_is_told_at_once(wrong: Path) -> None:
         "web/Chart.yaml:2 stacks[0].options.chart: can't be read as YAML: a `[` without its `]`, or a missing comma",
         f"sluiceway.yaml:8 stacks[0].options.version: {EXACT}",
         f"sluiceway.yaml:8 stacks[0].options.version: {NO_VERSION}",
-        "sluiceway.yaml:11 stacks[0].options.valuesFiles[1]: holds `,`, at which helm splits the flag: rename the file",
-        "sluiceway.yaml:12 stacks[0].options.valuesFiles[2]: there is no such file: mend the path, or write it",
-        "sluiceway.yaml:13 stacks[0].options.valuesFiles[3]: leads out of the repo: name one in it",
-        "web/list.yaml:2 stacks[0].options.valuesFiles[4]: holds no mapping: write keys with their values",
+        (
+            "sluiceway.yaml:11 stacks[0].options.valuesFiles[1]: contains `,`, at which helm splits the flag: rename "
+            "the file"
+        ),
+        "sluiceway.yaml:12 stacks[0].options.valuesFiles[2]: there is no such file: fix the path, or create the file",
+        "sluiceway.yaml:13 stacks[0].options.valuesFiles[3]: is outside the repo: use a path inside it",
+        "web/list.yaml:2 stacks[0].options.valuesFiles[4]: is not a mapping: write keys with their values",
         f"sluiceway.yaml:15 stacks[0].options.createNamespce: {UNKNOWN}",
         "sluiceway.yaml:16 stacks[0].previewTimeout: expected a whole number from 1 to 10080, found another number",
         "sluiceway.yaml:19 stacks[1].options.namespace: is required: the namespace of the release (`--namespace`)",
         f"sluiceway.yaml:20 stacks[1].options.release: {RELEASE}",
-        "sluiceway.yaml:21 stacks[1].options.chart: leads out of the repo: name one in it",
+        "sluiceway.yaml:21 stacks[1].options.chart: is outside the repo: use a path inside it",
         f"sluiceway.yaml:22 stacks[1].options.version: {NO_VERSION}",
-        "sluiceway.yaml:23 stacks[1].options.valuesFiles[0]: there is no such file: mend the path, or write it",
+        "sluiceway.yaml:23 stacks[1].options.valuesFiles[0]: there is no such file: fix the path, or create the file",
         f"sluiceway.yaml:24 stacks[2].options.version: {NEEDS_VERSION}",
         f"sluiceway.yaml:25 stacks[3].options.chart: {THERE_TOO}",
         f"sluiceway.yaml:25 stacks[3].options.version: {EXACT}",
         "sluiceway.yaml:26 stacks[4].options.release: is required: the name of the release",
         "sluiceway.yaml:26 stacks[4].options.namespace: is required: the namespace of the release (`--namespace`)",
         f"sluiceway.yaml:26 stacks[4].options.chart: {NEEDS_CHART}",
-        "sluiceway.yaml:27 stacks[5].options.chart: is no chart, for it holds no Chart.yaml: name the directory of one",
+        "sluiceway.yaml:27 stacks[5].options.chart: has no Chart.yaml: name the directory of a chart",
     ]
 
 

@@ -365,9 +365,7 @@ def test_an_object_whose_api_version_the_code_changes_is_not_told_and_named(scen
     scene.moves(made(spec={"a": 1}), made(spec={"a": 2}), "spec.a")
     found = scene.found()
     assert found.drift == ()
-    assert found.notes[0].startswith(
-        "what changed outside the code can't be told where the code changes the apiVersion"
-    )
+    assert found.notes[0].startswith("objects whose apiVersion the code changes are not checked for drift")
     assert found.notes[0].endswith("(ConfigMap/shop/a)")
 
 

@@ -18,7 +18,7 @@ def test_a_conflict_is_taken_back_by_a_repair_also_where_the_rollback_failed() -
 
 def test_without_a_release_none_is_named() -> None:
     reason = explain_failure(Outcome("exited", 1, b"", TEXTS["pending.upgrade-4.3.0"]), "helm upgrade")
-    assert "at work on the release, or was killed" in reason.text
+    assert "another deploy of the release is running or was killed" in reason.text
     assert dict(reason.names) == {}
 
 
@@ -33,7 +33,7 @@ def test_an_unknown_error_is_left_to_the_log() -> None:
 def test_an_unknown_error_of_a_release_that_was_rolled_back_tells_that() -> None:
     wrapped = "UPGRADE FAILED: release web failed, and has been rolled back due to atomic being set: "
     reason = reason_of(f"Error: {wrapped}{CANARY}\n")
-    assert "it failed for a reason that stands in the job log; the release was rolled back" in reason.text
+    assert "it failed with an error that Sluiceway does not know; the release was rolled back" in reason.text
     named = reason_of(f'Error: {wrapped}cannot patch "web" with kind Deployment: {CANARY}\n')
     assert "it failed at Deployment web; the release was rolled back" in named.text
     assert CANARY not in everything(reason) + everything(named)
@@ -45,7 +45,7 @@ KLOG = 'I1130 21:11:22.597017    8147 warnings.go:110] "Warning: Error: repo now
 
 @pytest.mark.parametrize("before", [LOGGED, KLOG, "coalesce.go:237: warning: skipped value for a.b: Not a table.\n"])
 def test_a_log_before_the_error_is_passed_over(before: str) -> None:
-    assert reason_of(before + "Error: release: not found\n").what.endswith("the release web is not there")
+    assert reason_of(before + "Error: release: not found\n").what.endswith("the release web does not exist")
 
 
 @pytest.mark.parametrize(
@@ -138,7 +138,7 @@ def test_at_most_five_fields_are_named() -> None:
 def test_a_manager_whose_name_is_no_plain_name_is_not_shown() -> None:
     reason = reason_of(conflict(f'conflict with "my {CANARY} tool" using v1: .spec.replicas'))
     assert dict(reason.names) == {"field": "spec.replicas", "object": "ConfigMap a"}
-    assert "another field manager (unknown) holds spec.replicas in ConfigMap a, which the chart sets" in reason.text
+    assert "another field manager (unknown) owns spec.replicas in ConfigMap a, which the chart sets" in reason.text
 
 
 @pytest.mark.parametrize("more", [" && failed to create resource: ", ": release web failed: ", "\n"])

@@ -34,7 +34,7 @@ from tests.adapters.helm.scenes import OLD, RELEASE, PreviewScene
 EARLY, ENDED, LATE = (f"2026-01-0{day}T00:00:00Z" for day in (1, 2, 3))
 SETTINGS, CLAIM = config("settings", k="v"), made("PersistentVolumeClaim", "data")
 INSTANCE = "app.kubernetes.io/instance"
-NOT_OURS = "is not this release's: ConfigMap/shop/settings"
+NOT_OURS = "is not part of this release: ConfigMap/shop/settings"
 
 
 def job(image: str = "migrate:1", **spec: Any) -> Tree:
@@ -146,10 +146,10 @@ def test_the_row_is_the_same_after_the_cluster_removed_a_finished_job(tmp_path: 
     ("tree", "there", "note"),
     [
         (hook(job(), HOOK_SUCCEEDED), False, "also runs: Job migrate"),
-        (hook(job(), HOOK_FAILED), False, "no later deploy can run it while it is there: Job migrate"),
+        (hook(job(), HOOK_FAILED), False, "no later deploy can run this hook while its object exists: Job migrate"),
         (hook(CLAIM), True, "DATA IS LOST: this deploy deletes PersistentVolumeClaim data"),
         (hook(CLAIM), False, "every later deploy will delete PersistentVolumeClaim data"),
-        (hook(SETTINGS, "hook-suceeded"), False, "helm passes over an unknown word"),
+        (hook(SETTINGS, "hook-suceeded"), False, "helm ignores an unknown policy"),
     ],
 )
 def test_notes(tmp_path: Path, tree: Tree, there: bool, note: str) -> None:
@@ -177,8 +177,8 @@ def test_helm_4_does_not_run_a_job_that_is_left_over(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("is_helm_3", "there", "why"),
     [
-        (True, left(KEPT_JOB), "existing already"),
-        (False, left(KEPT_JOB, operation="Update"), "existing already"),
+        (True, left(KEPT_JOB), "because it already exists"),
+        (False, left(KEPT_JOB, operation="Update"), "because it already exists"),
         (False, left(KEPT_JOB) | {"status": {"conditions": [{"type": "Failed", "status": "True"}]}}, "it has failed"),
         (False, left(hook(job("migrate:0"), HOOK_FAILED)), "changes its pod template"),
         (False, left(hook(job("migrate:0"), HOOK_FAILED), manager="helm4"), "changes its pod template"),
@@ -209,7 +209,7 @@ def test_a_plain_object_tells_how_helm_applies_a_hook_that_was_handed_over(
 
 def test_helm_3_fails_on_a_hook_that_meets_itself(tmp_path: Path) -> None:
     hooks = Hooks(read(hook(SETTINGS, HOOK_FAILED, "pre-install,post-install")), is_helm_3=True)
-    assert words(foreseen(tmp_path, hooks)).startswith("refused: helm would make a hook twice")
+    assert words(foreseen(tmp_path, hooks)).startswith("refused: helm would create a hook twice")
 
 
 # whose it is
@@ -268,7 +268,9 @@ def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
     return returns_failure(check_cluster)(HelmClient.for_stack(world(root, {}).workplace), plan, now)
 
 
-@pytest.mark.parametrize(("there", "why"), [(SETTINGS, NOT_OURS), (marked(SETTINGS), "was not there at the preview")])
+@pytest.mark.parametrize(
+    ("there", "why"), [(SETTINGS, NOT_OURS), (marked(SETTINGS), "did not exist during the preview")]
+)
 def test_what_came_since_the_preview_is_not_deleted(tmp_path: Path, there: Tree, why: str) -> None:
     found = checked(tmp_path, hook(SETTINGS), there)
     assert isinstance(found, Failure)

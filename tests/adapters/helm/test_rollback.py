@@ -38,7 +38,7 @@ def left(root: Path, states: str, last: tuple[Tree, ...] = (OLD,), back: tuple[T
 def test_the_way_out_of_each_state(tmp_path: Path, states: str, command: str) -> None:
     reason = left(tmp_path, states).refusal()
     assert reason.detail == "release-pending"
-    assert reason.next_step.startswith(f"If nothing is at work on it: {command}")
+    assert reason.next_step.startswith(f"If no other helm is working on it: {command}")
     assert "helm uninstall" not in reason.text
 
 
@@ -66,7 +66,7 @@ def test_a_field_of_a_failed_revision_outlives_a_client_side_upgrade(tmp_path: P
     live = config("a", k="two", more="x")
     live["metadata"]["managedFields"] = [{"manager": "helm", "operation": operation, "fieldsV1": {"f:data": {}}}]
     scene.live = cluster(live)
-    told = [note.rpartition(": ")[2] for note in scene.row().notes if note.startswith("set by revision 2")]
+    told = [note.rpartition(": ")[2] for note in scene.row().notes if note.startswith("revision 2 set fields")]
     assert told == (["data.more of ConfigMap/shop/a"] if operation == "Update" else [])
 
 
@@ -85,18 +85,21 @@ def test_a_revision_that_helm_passes_over_blocks_the_next(tmp_path: Path) -> Non
 def test_what_a_failed_revision_left_and_the_chart_dropped_is_named(tmp_path: Path) -> None:
     scene = left(tmp_path, "deployed failed", (OLD, ADDED))
     scene.live = cluster(OLD, ADDED)
-    assert "left by revision 2 and not in the chart, so no deploy deletes it: ConfigMap/shop/added" in scene.row().notes
+    assert (
+        "revision 2 left objects that are not in the chart, and no deploy deletes them: ConfigMap/shop/added"
+        in scene.row().notes
+    )
 
 
 def test_the_second_try_of_an_install_runs_none_of_its_hooks(tmp_path: Path) -> None:
     chart = (OLD, hook(ADDED, "post-install"))
     scene = left(tmp_path, "failed", chart)
     scene.render = printed(manifest(*chart))
-    assert "an upgrade, which does not run: ConfigMap/shop/added" in "".join(scene.row().notes)
+    assert "an upgrade, which does not run these install hooks: ConfigMap/shop/added" in "".join(scene.row().notes)
 
 
 @pytest.mark.parametrize("makes", [True, False])
 def test_a_missing_namespace_is_a_note(tmp_path: Path, makes: bool) -> None:
     live = cluster(gone=[OLD, config("kube-root-ca.crt"), made("Namespace", "shop")])
     notes = PreviewScene(tmp_path, release=exited(MISSING), live=live).row(createNamespace=makes).notes
-    assert ("the namespace shop is not there" in "".join(notes)) != makes
+    assert ("the namespace shop does not exist" in "".join(notes)) != makes

@@ -99,7 +99,7 @@ def test_a_helm_or_a_plugin_that_prints_no_version(outcome: Outcome) -> None:
 
 
 @for_each(
-    crossed(zip(["3.18.0", "4.3.0"]), [("missing", "helm knows no command diff"), ("not-executable", "permission")])
+    crossed(zip(["3.18.0", "4.3.0"]), [("missing", "helm has no command diff"), ("not-executable", "permission")])
 )
 def test_a_plugin_that_is_missing(version: str, case: str, why: str) -> None:
     reason = check(printed(f"v{version}"), exited(TEXTS[f"plugin.{case}-{version}"]))

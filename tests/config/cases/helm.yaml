@@ -7,7 +7,7 @@ release:
   valid: [a, '1', a.b, a-b, a--b, '1.2', a.b-c, aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa]
   invalid:
     - values: ['', a..b, a.-b, a-.b, a-, -a, a., .a, A, a_b, a b, é, "a\n", --x, aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa]
-      problem: expected at most 53 lower-case letters, digits, `-` and `.`, a letter or digit first and last and around
+      problem: expected at most 53 lower-case letters, digits, `-` and `.`, with a letter or digit at both ends and around
         each `.`
     - values: [1]
       problem: 'expected text, found a number: write it in quotes, `"1"`'
@@ -21,22 +21,22 @@ a chart without a version:
   valid: [., .., ./, ./chart, ../charts/web, ./a b, ./a/../b, ./é, ./a..b]
   invalid:
     - values: ['']
-      problem: 'is empty: write it, or leave it out'
+      problem: 'is empty: set a value, or remove the key'
     - values: [redis, a/b/c, -a/b, a/-b, a/.., ~/chart, .hidden/chart, '...', 'file://../chart', 'oci://host', 'oci://host/Charts',
         'oci://user:password@host/chart', 'oci://host/chart@sha256:0a', 'OCI://host/chart']
       problem: expected `./path` or `../path` for a chart of this repo, or `repo/name` or `oci://host/path` for any other
     - values: ['oci://host/chart:1.2.3']
-      problem: 'holds a tag: write the version as `version`'
+      problem: 'contains a tag: move it to the option `version`'
     - values: ['https://example.com/x.tgz']
-      problem: 'is a URL: let `helm repo add` name its repository, and write `repo/name`'
+      problem: 'is a URL: add its repository with `helm repo add`, and write `repo/name`'
     - values: [/chart]
       problem: "is absolute: write a chart of this repo as `./path`, relative to the stack's directory"
     - values: [./a\b]
-      problem: 'holds a backslash: write forward slashes'
+      problem: 'contains a backslash: use forward slashes'
     - values: ['./a ']
-      problem: 'ends in white space, which helm drops: take it out'
+      problem: 'ends in whitespace, which helm drops: remove it'
     - values: ["./a\0", "a/b\n"]
-      problem: "holds a line break or another character that can't be seen: take it out"
+      problem: "contains a line break or another invisible character: remove it"
     - values: [1]
       problem: 'expected text, found a number: write it in quotes, `"1"`'
     - values: [null]
@@ -51,18 +51,18 @@ a chart with a version:
   valid: [bitnami/redis, my_repo/Chart.x-y_z, 'oci://registry.example.com/charts/redis', 'oci://localhost:5000/a', 'oci://registry.example.com/charts/redis@sha256:0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a']
   invalid:
     - values: ['']
-      problem: 'is empty: write it, or leave it out'
+      problem: 'is empty: set a value, or remove the key'
     - values: [redis, a/b/c, -a/b, a/-b, a/.., ~/chart, .hidden/chart, '...', 'file://../chart', 'oci://host', 'oci://host/Charts',
         'oci://user:password@host/chart', 'oci://host/chart@sha256:0a', 'OCI://host/chart']
       problem: expected `./path` or `../path` for a chart of this repo, or `repo/name` or `oci://host/path` for any other
     - values: ['oci://host/chart:1.2.3']
-      problem: 'holds a tag: write the version as `version`'
+      problem: 'contains a tag: move it to the option `version`'
     - values: ['https://example.com/x.tgz']
-      problem: 'is a URL: let `helm repo add` name its repository, and write `repo/name`'
+      problem: 'is a URL: add its repository with `helm repo add`, and write `repo/name`'
     - values: [/chart]
       problem: "is absolute: write a chart of this repo as `./path`, relative to the stack's directory"
     - values: ["a/b\n"]
-      problem: "holds a line break or another character that can't be seen: take it out"
+      problem: "contains a line break or another invisible character: remove it"
     - values: [1]
       problem: 'expected text, found a number: write it in quotes, `"1"`'
     - values: [null]
@@ -91,25 +91,25 @@ valuesFiles:
     '[x]{y}*.yaml', é.yaml, a=b.yaml, =x, '@x.yaml', a//b.yaml, 'a/b:c.yaml', ' a.yaml', x]
   invalid:
     - values: ['']
-      problem: 'is empty: write it, or leave it out'
+      problem: 'is empty: set a value, or remove the key'
     - values: ['-', ' - ']
-      problem: 'is `-`, which helm takes for its standard input: name a file'
+      problem: 'is `-`, which makes helm read its standard input: name a file'
     - values: [--set=a=b]
-      problem: 'starts with `-`, as a flag does: write it with `./` before it'
+      problem: 'starts with `-`, like a flag: put `./` in front of it'
     - values: [/etc/values.yaml]
       problem: "is absolute: write it relative to the stack's directory"
     - values: ['https://example.com/values.yaml', 'http:b.yaml', 'oci:b.yaml', 'secrets://values.yaml', '1:b.yaml', ':b.yaml']
-      problem: 'holds a `:`, so that helm takes it for a URL: name a file of this repo, without a `:`'
+      problem: 'contains a `:`, so helm treats it as a URL: name a file of this repo, without a `:`'
     - values: ['a,b.yaml']
-      problem: 'holds `,`, at which helm splits the flag: rename the file'
+      problem: 'contains `,`, at which helm splits the flag: rename the file'
     - values: [a"b.yaml]
-      problem: 'holds `"`, at which helm splits the flag: rename the file'
+      problem: 'contains `"`, at which helm splits the flag: rename the file'
     - values: [a%.yaml]
-      problem: "holds a `%` that helm takes for an escape of a URL and can't read: rename the file"
+      problem: "contains a `%` that helm rejects as an invalid URL escape: rename the file"
     - values: [a\b.yaml]
-      problem: 'holds a backslash: write forward slashes'
+      problem: 'contains a backslash: use forward slashes'
     - values: ["a\tb.yaml", "a\0.yaml", "a\u200b.yaml"]
-      problem: "holds a line break or another character that can't be seen: take it out"
+      problem: "contains a line break or another invisible character: remove it"
     - values: [values/, .., a/.]
       problem: names a directory, expected a file
   editorAccepts: [' - ', a%.yaml, "a\u200b.yaml", .., a/.]
@@ -120,9 +120,9 @@ other keys:
   valid: ['chart: ./, valuesFiles: [values.yaml, ../common.yaml], createNamespace: true']
   invalid:
     - values: ['chart: bitnami/redis']
-      problem: 'version: is required for a chart that is not of this repo: write one exact version'
+      problem: 'version: is required for a remote chart: set one exact version'
     - values: ['chart: ./, version: 1.2.3']
-      problem: 'version: a chart of this repo is deployed as it stands here: leave `version` out'
+      problem: 'version: is not allowed for a local chart, which is deployed as it is: remove it'
     - values: ['chart: ./, valuesFiles: values.yaml']
       problem: 'valuesFiles: expected a list, found text: write each item on its own line, after `- `'
     - values: ["chart: ./, createNamespace: 'true'"]
@@ -146,13 +146,13 @@ a wrong key and a wrong combination do not hide each other:
     - values:
         - {release: A, namespace: B, chart: ../x, version: 1.x, valuesFiles: [a, '-'], 'no': 1}
       problem:
-        - 'release: expected at most 53 lower-case letters, digits, `-` and `.`, a letter or digit first and last and
+        - 'release: expected at most 53 lower-case letters, digits, `-` and `.`, with a letter or digit at both ends and
           around each `.`'
         - 'namespace: expected a DNS label: at most 63 lower-case letters, digits and `-`, a letter or digit first and
           last'
         - 'version: expected one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`'
-        - 'version: a chart of this repo is deployed as it stands here: leave `version` out'
-        - 'valuesFiles[1]: is `-`, which helm takes for its standard input: name a file'
+        - 'version: is not allowed for a local chart, which is deployed as it is: remove it'
+        - 'valuesFiles[1]: is `-`, which makes helm read its standard input: name a file'
         - 'no: unknown key. Known here: release, namespace, context, chart, version, valuesFiles, createNamespace, ignoreDifferences,
           wait, waitForJobs, timeout, rollback'
     - values:
@@ -160,7 +160,7 @@ a wrong key and a wrong combination do not hide each other:
       problem:
         - 'release: is required: the name of the release'
         - 'namespace: is required: the namespace of the release (`--namespace`)'
-        - 'version: is required for a chart that is not of this repo: write one exact version'
+        - 'version: is required for a remote chart: set one exact version'
     - values:
         - {release: web, namespace: shop}
       problem: "chart: is required: a local chart, as `./path` or `../path` from the stack's directory,\

@@ -43,15 +43,15 @@ def _check_local_chart(directory: Path, root: Path) -> Iterator[FileProblem]:
 
 def _check_chart_directory(directory: Path, root: Path) -> str | None:
     if not is_inside(directory, root):
-        return "leads out of the repo: name one in it"
+        return "is outside the repo: use a path inside it"
     if not os.path.lexists(directory):
-        return "there is no such directory: mend the path, or make it"
+        return "there is no such directory: fix the path, or create the directory"
     if os.path.isfile(directory):
         return "is a file, expected the directory of a chart"
     if not os.path.isdir(directory):
-        return "is a link to nothing: mend it, or remove it"
+        return "is a broken link: fix or remove it"
     if not os.path.lexists(directory / CHART_FILE):
-        return f"is no chart, for it holds no {CHART_FILE}: name the directory of one"
+        return f"has no {CHART_FILE}: name the directory of a chart"
     return None
 
 
@@ -60,8 +60,8 @@ def _check_remote_chart(directory: Path, chart: str) -> Iterator[FileProblem]:
     if chart and os.path.exists(directory / chart):
         yield FileProblem(
             "options.chart",
-            f"{chart} stands in the stack's directory too, and helm would take that: write "
-            f"`./{chart}` and no version for it, or rename it",
+            f"{chart} also exists in the stack's directory, and helm would use that: write "
+            f"`./{chart}` without a version, or rename it",
         )
 
 

@@ -195,18 +195,18 @@ def _find_best_subchart(
 def _orphaned_package_reason(chart: str, file: str) -> Reason:
     return _chart_reason(
         chart,
-        f"holds charts/{_printable(file)}, which its lock file has from a dependency that is "
-        "listed so no more",
-        "Helm would go on rendering it. Delete the package; or, if it is to stay, take its entry "
-        "out of the lock file.",
+        f"contains charts/{_printable(file)}, which its lock file attributes to a dependency that "
+        "was changed or removed",
+        "Helm would still render it. Delete the package, or keep it by removing its entry from "
+        "the lock file.",
     )
 
 
 def _no_repository_reason(chart: str, name: str) -> Reason:
     return _chart_reason(
         chart,
-        f"lists {_printable(name)} without a repository, and its charts directory holds none of "
-        "the listed version",
+        f"lists {_printable(name)} without a repository, and its charts directory does not "
+        "contain the listed version",
         "Put it there, correct the version, or name its repository.",
     )
 
@@ -214,7 +214,7 @@ def _no_repository_reason(chart: str, name: str) -> Reason:
 def _outdated_lock_reason(chart: str, name: str) -> Reason:
     return _chart_reason(
         chart,
-        f"has a lock file that does not hold {_printable(name)} as it is listed now",
+        f"has a lock file that does not contain {_printable(name)} as it is listed now",
         "Run `helm dependency update` in it, and commit the lock file. That deletes the packages "
         "in its charts directory that are not listed: save those first.",
     )
@@ -224,7 +224,7 @@ def copy_failed_reason(chart: str, error: OSError) -> Reason:
     return _chart_reason(
         chart,
         f"can't be copied ({error.strerror})",
-        "See who may read it, and that TMPDIR has room.",
+        "Check its permissions, and that TMPDIR has free space.",
     )
 
 

@@ -45,10 +45,10 @@ _OPTION_COMMENTS = (
         "shows."
     ),
     (
-        "valuesFiles: they must hold all values of an installed release (`helm get values`); a "
+        "valuesFiles: they must contain all values of an installed release (`helm get values`); a "
         "deploy keeps no others."
     ),
-    "createNamespace: the first deploy makes the namespace.",
+    "createNamespace: the first deploy creates the namespace.",
 )
 _UNUSED_VALUES = (
     "values that no stack above reads: add each to `valuesFiles`, or give it a release of its own"

@@ -34,22 +34,22 @@ class UnreadableFile:
 
 def read_text(path: Path, root: Path) -> str | UnreadableFile:
     if not is_inside(path, root):
-        return UnreadableFile("leads out of the repo: name one in it")
+        return UnreadableFile("is outside the repo: use a path inside it")
     try:
         mode = path.stat().st_mode
         if stat.S_ISDIR(mode):
             return UnreadableFile("is a directory, expected a file")
         if not stat.S_ISREG(mode):
-            return UnreadableFile("is no regular file: put one there")
+            return UnreadableFile("is not a regular file: replace it with one")
         return read_file(path, MAX_FILE_BYTES).decode("utf-8-sig")
     except FileTooLarge:
-        return UnreadableFile(f"is larger than {MAX_FILE_MIB} MiB: take out what is not needed")
+        return UnreadableFile(f"is larger than {MAX_FILE_MIB} MiB: remove what is not needed")
     except FileNotFoundError:
         if path.is_symlink():
-            return UnreadableFile("is a link to nothing: mend it, or remove it")
-        return UnreadableFile("there is no such file: mend the path, or write it")
+            return UnreadableFile("is a broken link: fix or remove it")
+        return UnreadableFile("there is no such file: fix the path, or create the file")
     except OSError as error:
-        return UnreadableFile(f"can't be read ({error.strerror}): see who may read it")
+        return UnreadableFile(f"can't be read ({error.strerror}): check its path and permissions")
     except UnicodeDecodeError as error:
         line = error.object.count(b"\n", 0, error.start) + 1
         return UnreadableFile("is not UTF-8 text: save it as UTF-8", line)
@@ -74,7 +74,7 @@ def parse_mapping(text: str) -> dict[str, Any] | UnreadableFile:
         return tree or {}
     if cause := yaml_errors.find_fake_space(text):
         return UnreadableFile.from_cause(cause)
-    return UnreadableFile("holds no mapping: write keys with their values", _find_first_value(text))
+    return UnreadableFile("is not a mapping: write keys with their values", _find_first_value(text))
 
 
 def _find_first_value(text: str) -> int:

@@ -77,7 +77,9 @@ def _add_apply_advice(
 
     needed = chart_crds.select({definition.address}) + chart_crds.find_missing(ClusterState())
     command = format_apply_command(client, needed, mode)
-    next_step = f"The chart's crds have it, and helm upgrades none. Apply them first: {command}."
+    next_step = (
+        f"The chart's crds define it, but helm never upgrades those. Apply them first: {command}."
+    )
     return replace(reason, next_step=next_step)
 
 
@@ -135,7 +137,7 @@ class CustomKinds:
     def notes(self) -> Iterator[str]:
         if self.mode.new_kinds and self._applied:
             yield (
-                "the kinds of the chart's crds are made first, and the release only if the chart "
+                "the chart's crds are created first. The release is installed only if the chart "
                 "then renders what was previewed"
             )
         yield from self._outdated_crd_notes()
@@ -225,7 +227,7 @@ class CustomKinds:
             "preparation-failed",
             "the chart's crds are newer than the cluster's, which would drop or refuse "
             f"{first.describe(first.need_newer_crd)}",
-            f"Helm upgrades none of them. Apply them first: {command}.",
+            f"Helm never upgrades them. Apply them first: {command}.",
             names={"object": first.manifest.address},
         )
         raise StepFailed(reason)
@@ -242,8 +244,8 @@ class CustomKinds:
                     "preparation-failed",
                     f"the cluster would refuse {mismatch.describe(mismatch.unknown)}: the "
                     "definition of its kind has no such field",
-                    "Take the field out, correct its name, or upgrade the "
-                    "CustomResourceDefinition first.",
+                    "Remove the field, correct its name, or upgrade the CustomResourceDefinition "
+                    "first.",
                     names={"object": manifest.address},
                 )
                 raise StepFailed(reason)
@@ -268,9 +270,9 @@ class CustomKinds:
             name = deleted[manifest.group_kind].name
             reason = Reason(
                 "preparation-failed",
-                f"the chart's templates drop the definition {name}, which would take "
-                f"{manifest.address} along",
-                f"Have helm leave it: `kubectl annotate crd {name} helm.sh/resource-policy=keep`.",
+                f"the chart's templates drop the definition {name}, which would also delete "
+                f"{manifest.address}",
+                f"To keep it: `kubectl annotate crd {name} helm.sh/resource-policy=keep`.",
                 names={"object": manifest.address},
             )
             raise StepFailed(reason)
@@ -282,7 +284,7 @@ class CustomKinds:
         if self.event == "upgrade":
             for manifest in self.chart_crds.find_missing(self.live):
                 outdated.append(manifest)
-                descriptions.append(f"{manifest.object.name} (not there)")
+                descriptions.append(f"{manifest.object.name} (missing)")
         for manifest in self.chart_crds.manifests:
             live_crd = self.live.get(manifest.ref)
             if live_crd and (differences := crd.schema_differences(manifest.object, live_crd)):
@@ -295,16 +297,16 @@ class CustomKinds:
             if len(outdated) > _MAX_FILES_IN_COMMAND:
                 advice += "; a preview then names the rest"
             yield (
-                "the cluster differs from the chart's crds, and the deploy leaves it so: "
-                f"{join_names(descriptions, _MAX_DIFFERENCES_SHOWN)}. If the chart's are the newer "
-                f"ones: {advice}"
+                "the cluster differs from the chart's crds, and the deploy does not change that: "
+                f"{join_names(descriptions, _MAX_DIFFERENCES_SHOWN)}. If the chart's are newer, "
+                f"apply them: {advice}"
             )
 
         refs = [manifest.ref for manifest in self.chart_crds.manifests]
         if denied := [ref.name for ref in refs if ref in self.live.denied]:
             yield (
-                "the chart's crds are not compared with the cluster: this account may not get "
-                f"{join_names(denied)}"
+                "the chart's crds are not compared with the cluster: this account is not allowed "
+                f"to get {join_names(denied)}"
             )
 
 

@@ -43,10 +43,10 @@ def check_render(client: HelmClient, planned: ReleaseReadings) -> None:
 
     reason = Reason(
         "preparation-failed",
-        f"the chart renders something else than it did for the preview: {join_names(addresses)}",
-        "Preview again: the stack, or what its chart looks up, was changed since. If this happens "
-        "each time, the chart leaves something to chance that two renders may not show, as the "
-        "order of `keys` without `sortAlpha`.",
+        f"the chart renders differently than it did for the preview: {join_names(addresses)}",
+        "Preview again: the stack, or what its chart looks up, has changed since. If this happens "
+        "every time, something in the chart is random in a way that two renders can miss, such as "
+        "the order of `keys` without `sortAlpha`.",
         detail="random-render",
         names={"objects": ", ".join(addresses)},
     )
@@ -87,16 +87,21 @@ def check_cluster(client: HelmClient, plan: HelmPlan, current: ReleaseReadings) 
     forecast = forecast_deploy(client, planned.diffs, current.live, planned.apply_method)
 
     if recreated := _find_recreated_objects(planned, current.live):
-        raise _moved("what the deploy would delete was made anew since the preview", recreated)
+        raise _moved(
+            "objects that the deploy would delete were recreated since the preview", recreated
+        )
 
     # A plan without changes is a repair, whose hooks were approved with the drift check.
     newly_destroyed = _find_destroyed(hook_effects.changes) - _find_destroyed(plan.changes)
     if plan.changes and newly_destroyed:
-        raise _moved("a hook would delete what was not there at the preview", newly_destroyed)
+        raise _moved(
+            "a hook would delete objects that did not exist during the preview", newly_destroyed
+        )
 
     if other_effects := _list_effects(forecast) ^ _list_effects(plan.forecast):
         raise _moved(
-            "the deploy would no longer do what the preview saw, since somebody wrote to",
+            "the deploy would no longer do what the preview showed, because someone changed these "
+            "objects",
             [address for address, _, _ in other_effects],
         )
 
@@ -110,7 +115,7 @@ def _check_history(planned: History, current: History) -> None:
     if current.is_known and not is_same:
         reason = Reason(
             "preparation-failed",
-            "somebody worked on the release since the preview",
+            "someone changed the release since the preview",
             "Preview again.",
         )
         raise StepFailed(Failure(reason, moved=True))
@@ -143,7 +148,7 @@ def _moved(what: str, addresses: Iterable[str]) -> StepFailed:
     reason = Reason(
         "preparation-failed",
         f"{what}: {join_names(objects)}",
-        "See what it is now, and preview again.",
+        "Check their current state, and preview again.",
         names={"objects": ", ".join(objects)},
     )
     return StepFailed(Failure(reason, moved=True))

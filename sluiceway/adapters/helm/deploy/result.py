@@ -46,14 +46,14 @@ _ROLLOUT_COUNTERS = (
 """Annotations that change with every rollout, even one that restores the previous state."""
 
 _UNDO_DESCRIPTIONS: dict[UndoState | None, str] = {
-    None: "how far the deploy came can't be told",
-    "rolled-back": "helm rolled the release back, as far as it said; hooks and kept objects stay",
+    None: "it is unknown how far the deploy got",
+    "rolled-back": "helm reports that it rolled the release back; hooks and kept objects stay",
     "uninstalled": (
-        "helm uninstalled the release, as far as it said; hooks, kept objects, crds and the "
+        "helm reports that it uninstalled the release; hooks, kept objects, crds and the "
         "namespace stay"
     ),
-    "rollback-failed": "the deploy was half done, and so is the rollback",
-    "uninstall-failed": "what this first deploy made may still be there, in part or whole",
+    "rollback-failed": "both the deploy and its rollback are incomplete",
+    "uninstall-failed": "some or all of the objects that this first deploy created may still exist",
 }
 
 _UNKNOWN_FIELD_WARNING = re.compile(r'\bunknown field \\?"([A-Za-z0-9_.\[\]/-]{1,200})\\?"')
@@ -124,7 +124,7 @@ def _verify_upgrade(client: HelmClient, plan: HelmPlan, before: ReleaseReadings)
     except StepFailed as error:
         unconfirmed = f", nor that {', '.join(deletes)} is gone" if deletes else ""
         note = (
-            f"helm ended well, but the release could not be checked{unconfirmed}: "
+            f"helm succeeded, but the release could not be checked{unconfirmed}: "
             f"{error.reason.what}"
         )
         return Deployed(_format_done(applied, []), (note,))
@@ -134,7 +134,9 @@ def _verify_upgrade(client: HelmClient, plan: HelmPlan, before: ReleaseReadings)
     readings = plan.readings
     unapplied = find_unapplied_fields(client, readings.diffs, after.live, readings.apply_method)
     if unapplied:
-        notes.append(f"in the release, and not so in the cluster: {describe_fields(unapplied)}")
+        notes.append(
+            f"these fields of the release did not reach the cluster: {describe_fields(unapplied)}"
+        )
         on_row = {change.address for change in plan.changes}
         untouched = {change.address for change in unapplied} - on_row
         applied = [address for address in applied if address not in untouched]
@@ -152,7 +154,7 @@ def _verify_upgrade(client: HelmClient, plan: HelmPlan, before: ReleaseReadings)
     is_own_revision = after.history.last_revision == before.history.last_revision + 1
     if after.history.blocks_upgrade and is_own_revision:
         reason = explain_stuck_release(client, after.history, try_read_revision(client))
-        reason = replace(reason, what=f"helm ended well, but {reason.what}")
+        reason = replace(reason, what=f"helm succeeded, but {reason.what}")
         raise StepFailed(Failure(reason, tuple(notes), done))
     return Deployed(done, tuple(notes))
 
@@ -173,9 +175,11 @@ def _verify_deletes(
 
     notes = []
     if already_gone := [address for address in deletes if address in absent]:
-        notes.append(f"gone already before this deploy: {join_names(already_gone)}")
+        notes.append(
+            f"these objects were already gone before this deploy: {join_names(already_gone)}"
+        )
     for address, state in remaining.items():
-        notes.append(f"{address} should go, and {state}")
+        notes.append(f"{address} should have been deleted, but {state}")
 
     deleted = [address for address in deletes if address not in absent and address not in remaining]
     return deleted, notes
@@ -191,11 +195,13 @@ def _find_undeleted_objects(
             continue
         old, new = before.get(ref), after.get(ref)
         if ref in after.denied:
-            states[ref.address] = "may not be read: helm then leaves it, and no longer knows it"
+            states[ref.address] = (
+                "this account can't read it, so helm leaves it and no longer tracks it"
+            )
         elif new and new.deletion_time:
             states[ref.address] = "is still being deleted"
         elif old and new and new.uid == old.uid:
-            states[ref.address] = "is still there: helm did not delete it, and no longer knows it"
+            states[ref.address] = "still exists: helm did not delete it, and no longer tracks it"
     return states
 
 
@@ -261,12 +267,12 @@ def _describe_from_stderr(upgrade: Outcome) -> str:
     description = _UNDO_DESCRIPTIONS.get(undo_state, _UNDO_DESCRIPTIONS[None])
     if undo_state and upgrade.ended != "exited":
         description += (
-            ". It was interrupted, and then goes on with the deploy for a while beside that: an "
-            "object may be as this deploy wanted it, or gone"
+            ". Helm was interrupted, and in that case it continues the deploy for a while as it "
+            "undoes it. So an object may have its new state, or be gone"
         )
     return (
-        f"{description}. `sluiceway drift` asks the cluster, and names the way out if the release "
-        "is left pending"
+        f"{description}. `sluiceway drift` checks the cluster, and explains how to recover if the "
+        "release is left pending"
     )
 
 
@@ -313,12 +319,12 @@ class Leftovers:
     def notes(self) -> list[str]:
         """List every object without shortening, because the user cleans up by these lists."""
         groups = {
-            "made by this deploy, and still there": self.created - self.deleted,
-            "changed, and not put back": self.changed,
-            "deleted and made anew": self.created & self.deleted,
-            "deleted, and not put back": self.deleted - self.created,
+            "created by this deploy, and not removed": self.created - self.deleted,
+            "changed, and not restored": self.changed,
+            "deleted and recreated": self.created & self.deleted,
+            "deleted, and not restored": self.deleted - self.created,
             "being deleted": self.terminating,
-            "may not be read, so what became of it can't be told": self.unreadable,
+            "in an unknown state, because this account can't read them": self.unreadable,
         }
         notes = [
             f"{label}: {', '.join(sort_by_code_unit(addresses))}"

@@ -154,7 +154,7 @@ def _check_render_with_new_kinds(client: HelmClient, plan: HelmPlan) -> None:
 
 def _describe_created_crds(plan: HelmPlan, verb: str) -> str:
     addresses = ", ".join(crd.address for crd in plan.crds)
-    return f"the release was not installed; these {verb} made, and stay: {addresses}"
+    return f"the release was not installed, but these CRDs {verb} created, and stay: {addresses}"
 
 
 def _run_upgrade(

@@ -26,7 +26,9 @@ from sluiceway.adapters.kubernetes.waiting.watch import (
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed
 
-_JOB_STILL_RUNS = "it still runs and may yet fail; waitForJobs: true waits for its end"
+_JOB_STILL_RUNS = (
+    "it is still running and may yet fail; set waitForJobs: true to wait until it ends"
+)
 
 
 def start_deadline(client: HelmClient) -> Deadline:
@@ -78,7 +80,10 @@ def wait_for_release(
         if not _is_tolerable(client, error.reason):
             raise
         resource = error.reason.names.get("resource", "them")
-        note = f"Jobs and custom resources were not checked: this account may not get {resource}"
+        note = (
+            "Jobs and custom resources were not checked: this account is not allowed to get "
+            f"{resource}"
+        )
         return Deployed(notes=(note,))
     return Deployed() if reader.is_unrecorded else result
 

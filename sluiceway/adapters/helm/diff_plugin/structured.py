@@ -79,7 +79,7 @@ def unknown_change_type_reason(change_type: str, address: str) -> Reason:
         "unknown-step",
         f"Helm's diff plugin shows a step for {address} that Sluiceway does not know: "
         f"{change_type}",
-        "Nothing was concluded from it. Report it, with the versions of helm and of its diff "
+        "The output was not used. Report the problem, with the versions of helm and of its diff "
         "plugin.",
         names={"object": address, "found": change_type},
     )

@@ -141,7 +141,7 @@ def _normalise_secret(secret: dict[str, Any], location: str) -> dict[str, Any]:
 def _to_placeholder(value: Any, location: str) -> str:
     masked = _MASKED_VALUE.fullmatch(value) if isinstance(value, str) else None
     if masked is None:
-        raise UnreadableOutput(location, "stand-ins for what a Secret holds")
+        raise UnreadableOutput(location, "placeholders for a Secret's values")
     return _PLACEHOLDERS[masked["mask"]] if int(masked["length"]) else ""
 
 

@@ -75,8 +75,8 @@ def find_drift(diffs: PluginDiffs, code_changes: Sequence[Change]) -> DriftFound
     notes = []
     if unchecked:
         notes.append(
-            "what changed outside the code can't be told where the code changes the apiVersion: "
-            "helm's diff plugin does not look at the object as it is in the cluster "
+            "objects whose apiVersion the code changes are not checked for drift, because helm's "
+            "diff plugin does not read them from the cluster "
             f"({', '.join(sort_by_code_unit(unchecked))})"
         )
     return DriftFound(sort_changes(drift), tuple(notes))

@@ -205,9 +205,9 @@ class HookRun:
         if leftover is None:
             return None
         if not self.is_server_side:
-            return "helm fails on it as existing already"
+            return "helm fails because it already exists"
         if self.is_task and _has_failed(leftover):
-            return "it has failed, which helm takes for a failure of this deploy"
+            return "it has failed, which helm treats as a failure of this deploy"
 
         apply = self._apply_to(leftover)
         if self.is_task:
@@ -215,7 +215,7 @@ class HookRun:
             if ("spec", "template") in changed_parents:
                 return "the chart changes its pod template, which the cluster refuses"
         if apply.contested_fields:
-            return "another field manager holds a field that the hook sets"
+            return "another field manager owns a field that the hook sets"
         return None
 
     def to_change(self, code_change: Change | None) -> Change | None:
@@ -280,12 +280,12 @@ def _check_leftovers(runs: Sequence[HookRun]) -> None:
 
     blocker, leftovers = next(iter(leftovers_by_blocker.items()))
     if any(map(_must_not_be_deleted, leftovers)):
-        next_step = "Let only the install run the hook: the object then stays as it is."
+        next_step = "Run the hook only on install, so that the object stays as it is."
     else:
         next_step = (
-            f"If it may be made anew, add {BEFORE_HOOK_CREATION} to the hook's annotation "
-            f"{DELETE_POLICY_ANNOTATION}, or for this once "
-            f"{kubectl_commands('delete', leftovers)}. Else let only the install run the hook."
+            f"If the object may be recreated, add {BEFORE_HOOK_CREATION} to the hook's annotation "
+            f"{DELETE_POLICY_ANNOTATION}, or for this deploy only, run "
+            f"{kubectl_commands('delete', leftovers)}. Otherwise, run the hook only on install."
         )
 
     addresses = [leftover.address for leftover in leftovers]
@@ -310,10 +310,10 @@ def _check_double_creation(runs: Sequence[HookRun]) -> None:
     if addresses:
         reason = Reason(
             "preparation-failed",
-            "helm would make a hook twice in one deploy, and fail on it as existing already: "
+            "helm would create a hook twice in one deploy, and fail because it already exists: "
             f"{join_names(addresses)}",
-            f"Add {BEFORE_HOOK_CREATION} to its annotation {DELETE_POLICY_ANNOTATION}, or let it "
-            "run only before or only after.",
+            f"Add {BEFORE_HOOK_CREATION} to its annotation {DELETE_POLICY_ANNOTATION}, or make it "
+            "only a pre hook or only a post hook.",
             names={"objects": ", ".join(addresses)},
         )
         raise StepFailed(reason)
@@ -326,13 +326,13 @@ def _hook_notes(runs: Sequence[HookRun]) -> Iterator[str]:
 
     if hooks := list_hooks(lambda run: run.loses_data and run.existing):
         yield (
-            f"DATA IS LOST: this deploy deletes {hooks} with all that it holds, because it is a "
-            f"hook. To keep it, take this deploy's event out of its annotation {HOOK_ANNOTATION}"
+            f"DATA IS LOST: this deploy deletes {hooks} with everything in it, because it is a "
+            f"hook. To keep it, remove this deploy's event from its annotation {HOOK_ANNOTATION}"
         )
     if hooks := list_hooks(lambda run: run.loses_data and not run.existing and run.is_upgrade_hook):
         yield (
-            f"every later deploy will delete {hooks} with all that it holds, because it is a hook "
-            "of upgrades"
+            f"every later deploy will delete {hooks} with everything in it, because it is an "
+            "upgrade hook"
         )
     if hooks := list_hooks(lambda run: run.runs_task):
         yield f"also runs: {hooks}"
@@ -340,18 +340,18 @@ def _hook_notes(runs: Sequence[HookRun]) -> Iterator[str]:
         yield f"replaced unless its ttlSecondsAfterFinished has removed it: {hooks}"
     if hooks := list_hooks(lambda run: run.is_skipped):
         yield (
-            f"does NOT run again: {hooks}. Helm finds it there from an earlier deploy; to have it "
-            f"run, add {BEFORE_HOOK_CREATION} to its annotation {DELETE_POLICY_ANNOTATION}"
+            f"does NOT run again: {hooks}. It still exists from an earlier deploy. To run it, add "
+            f"{BEFORE_HOOK_CREATION} to its annotation {DELETE_POLICY_ANNOTATION}"
         )
     if hooks := list_hooks(
         lambda run: run.runs_task and run.is_never_deleted and run.is_upgrade_hook
     ):
         yield (
             f"without {BEFORE_HOOK_CREATION} in its annotation {DELETE_POLICY_ANNOTATION}, no "
-            f"later deploy can run it while it is there: {hooks}"
+            f"later deploy can run this hook while its object exists: {hooks}"
         )
     if hooks := list_hooks(lambda run: run.hook.delete_policies - _KNOWN_POLICIES):
         yield (
-            f"helm passes over an unknown word in {DELETE_POLICY_ANNOTATION} (it knows "
+            f"helm ignores an unknown policy in {DELETE_POLICY_ANNOTATION} (it knows "
             f"{BEFORE_HOOK_CREATION}, {HOOK_SUCCEEDED} and {HOOK_FAILED}): {hooks}"
         )

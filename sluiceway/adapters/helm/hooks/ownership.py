@@ -49,14 +49,14 @@ def check_hook_objects(
         annotations = release_annotation_arguments(client.target.release, client.target.namespace)
         command = kubectl_commands("annotate", unowned, annotations)
         next_step += (
-            f" If an earlier install of this release left it, or it may be lost, {command} gives "
-            "it to the release: the next preview shows what the hook does to it."
+            " If an earlier install of this release left it, or if losing it is acceptable, "
+            f"{command} gives it to the release. The next preview shows what the hook does to it."
         )
 
     addresses = [obj.address for obj in foreign]
     reason = Reason(
         "preparation-failed",
-        "a hook has the name of an object that is there already, and is not this release's: "
+        "a hook has the name of an object that already exists and is not part of this release: "
         f"{join_names(addresses)}",
         next_step,
         names={"objects": ", ".join(addresses)},

@@ -62,10 +62,10 @@ class Forecast:
         yield from self.field_notes
         if self.missing_objects:
             addresses = [change.address for change in self.missing_objects]
-            yield f"not in the cluster, and made by this deploy: {join_names(addresses)}"
+            yield f"missing from the cluster, and created by this deploy: {join_names(addresses)}"
         if self.reverted_drift:
             yield (
-                "this deploy also writes over what was changed outside the code: "
+                "this deploy also overwrites what was changed outside the code: "
                 f"{describe_fields(self.reverted_drift)}"
             )
 
@@ -81,7 +81,7 @@ class Forecast:
             return None
         return Reason(
             "tool-error",
-            "helm would fail: another field manager holds what the chart sets: "
+            "helm would fail: another field manager owns what the chart sets: "
             f"{describe_fields(self.conflicts)}",
             ERRORS["conflict"].format_next_step(),
             detail="conflict",
@@ -217,11 +217,11 @@ def _object_notes(diffs: Sequence[ManifestDiff], live: ClusterState) -> Iterator
         if diff.op != "forget":
             continue
         if live.lacks(diff.manifest.ref):
-            yield f"{diff.address} is no longer in the chart and is gone from the cluster already"
+            yield f"{diff.address} is no longer in the chart and is already gone from the cluster"
         else:
             yield (
-                f"{diff.address} is no longer in the chart and stays in the cluster: its "
-                f"annotation {RESOURCE_POLICY} says so"
+                f"{diff.address} is no longer in the chart and stays in the cluster, because of "
+                f"its annotation {RESOURCE_POLICY}"
             )
 
     for namespace in ownership.find_deleted_namespaces(diffs):
@@ -237,8 +237,8 @@ def _object_notes(diffs: Sequence[ManifestDiff], live: ClusterState) -> Iterator
 
     if unreadable := [diff.address for diff in diffs if diff.manifest.ref in live.denied]:
         yield (
-            "compared with what helm stored alone, since this account may not get it: "
-            f"{join_names(unreadable)}"
+            "this account is not allowed to get these objects, so they are compared only with the "
+            f"stored release: {join_names(unreadable)}"
         )
 
 
@@ -248,45 +248,44 @@ def _field_notes(apply: ObjectApply) -> Iterator[str]:
 
     if apply.resets_replicas:
         yield (
-            f"spec.replicas of {address} becomes 1: the chart states no number, and the cluster "
-            "fills in its default. To leave it to an autoscaler, name it in "
+            f"spec.replicas of {address} becomes 1: the chart sets no number, and the cluster "
+            "fills in its default. To leave it to an autoscaler, add it to "
             "options.ignoreDifferences"
         )
 
     if apply.lingering_fields:
         change = fields_to_change(apply, apply.lingering_fields)
         cause = (
-            "another manager holds it"
-            if change.holders
-            else "a key of stringData is never taken out"
+            "another manager owns it" if change.holders else "a key of stringData is never removed"
         )
         yield (
-            f"no longer in the chart, and stays in the cluster, since {cause}: "
+            f"no longer in the chart, but stays in the cluster because {cause}: "
             f"{describe_fields([change])}"
         )
 
     if apply.was_updated_by_hand:
         yield (
-            f"{address} is in the cluster as the chart has it now: somebody has made this change "
-            "there already"
+            f"{address} already matches the chart, because someone has made this change in the "
+            "cluster"
         )
 
     if apply.wiped_paths:
         paths = join_names(format_paths(apply.live, apply.wiped_paths))
         yield (
-            f"{paths} of {address} was put there by others, and GOES: the chart drops the map or "
-            "list around it, or has a null there. An empty one in the chart keeps it"
+            f"{paths} of {address} was added by others, and IS REMOVED: the chart drops the map "
+            "or list around it, or sets that to null. To keep it, put an empty map or list in the "
+            "chart"
         )
 
     if is_takeover and apply.shared_fields:
         fields = describe_fields([fields_to_change(apply, apply.shared_fields)])
-        yield f"others go on holding {fields}: its first change takes --repair-drift"
+        yield f"other managers still own {fields}, so the first change there needs --repair-drift"
 
     if apply.garbled_lists:
         paths = join_names(format_paths(apply.live, apply.garbled_lists))
         yield (
-            f"two items of {paths} of {address} have, or had, one name or port: helm patches this "
-            "release client-side, takes them for one, and may lose either"
+            f"two items of {paths} of {address} have, or had, the same name or port. Helm patches "
+            "this release client-side, so it treats them as one item and may lose either"
         )
 
     if is_takeover:
@@ -296,11 +295,11 @@ def _field_notes(apply: ObjectApply) -> Iterator[str]:
 def _takeover_notes(apply: ObjectApply) -> Iterator[str]:
     if apply.differing_fields and apply.is_patched_blindly:
         fields = describe_fields([fields_to_change(apply, apply.differing_fields)])
-        yield f"helm takes a custom resource over as it is, and does not set {fields}"
+        yield f"helm takes over a custom resource as it is, and does not set {fields}"
     elif apply.live.is_secret:
         paths = [field.path for field in apply.extra_writes] + apply.extra_removals
         if "data" in format_paths(apply.live, paths):
             yield (
-                f"{apply.after.address} is there already and holds other values than the chart: "
-                "the deploy writes over them"
+                f"{apply.after.address} already exists with values that differ from the chart's, "
+                "and the deploy overwrites them"
             )

@@ -158,8 +158,10 @@ def _find_forbidden(outcome: Outcome, refs: Sequence[ObjectRef]) -> list[ObjectR
 def _denied_reason(ref: ObjectRef) -> Reason:
     return Reason(
         "tool-error",
-        f"this account may not get {ref.kind} {format_namespaced_name(ref.namespace, ref.name)}",
-        "Give it that right: what a deploy would do to the object can't be told without.",
+        f"this account is not allowed to get {ref.kind} "
+        f"{format_namespaced_name(ref.namespace, ref.name)}",
+        "Grant that permission. Without it, Sluiceway can't know what a deploy would do to the "
+        "object.",
         detail="denied",
         names={"kind": ref.kind, "object": ref.name},
     )

@@ -79,9 +79,9 @@ def check_deleted_namespaces(
         if namespace.name in first_users:
             reason = Reason(
                 "preparation-failed",
-                f"the chart drops {namespace.address}, which would take everything in it along, "
-                f"even {first_users[namespace.name]}",
-                f"Let it stay: {keep_commands([namespace])}.",
+                f"the chart drops {namespace.address}, which would delete everything in it, "
+                f"including {first_users[namespace.name]}",
+                f"To keep it: {keep_commands([namespace])}.",
                 names={"kind": namespace.kind, "object": namespace.name},
             )
             raise StepFailed(reason)
@@ -115,7 +115,7 @@ def find_deleted_namespaces(diffs: Iterable[ManifestDiff]) -> list[LiveObject]:
 def keep_or_delete_advice(objects: Sequence[LiveObject]) -> str:
     """Return the next step for dropped objects that now belong to someone else."""
     return (
-        f"Let it stay: {keep_commands(objects)}. If it really should go: "
+        f"To keep it: {keep_commands(objects)}. To really delete it: "
         f"{kubectl_commands('delete', objects)}."
     )
 
@@ -126,8 +126,8 @@ def _check_may_delete(stored: ChartManifest, live_object: LiveObject, target: He
         reason = Reason(
             "preparation-failed",
             f"the chart drops {live_object.address}, which belongs to the release "
-            f"{namespace}/{release} now: helm would delete it all the same",
-            f"Let it stay: {keep_commands([live_object])}.",
+            f"{namespace}/{release} now: helm would delete it anyway",
+            f"To keep it: {keep_commands([live_object])}.",
             names={**_object_names(live_object), "owner": release},
         )
         raise StepFailed(reason)
@@ -136,7 +136,7 @@ def _check_may_delete(stored: ChartManifest, live_object: LiveObject, target: He
         reason = Reason(
             "preparation-failed",
             f"the chart drops {live_object.address}, which the field manager {manager} has taken "
-            "over: helm would delete it all the same",
+            "over: helm would delete it anyway",
             keep_or_delete_advice([live_object]),
             names={**_object_names(live_object), "manager": manager},
         )
@@ -191,8 +191,8 @@ def _other_release_reason(
 
     return Reason(
         "tool-error",
-        f"{live_object.kind} {live_object.name} is there already, and is not this release's: it "
-        f"belongs to the release {namespace}/{release}",
+        f"{live_object.kind} {live_object.name} already exists and is not part of this release: "
+        f"it belongs to the release {namespace}/{release}",
         next_step,
         names={**_object_names(live_object), "owner": release},
     )
@@ -205,8 +205,8 @@ def _unowned_reason(objects: Sequence[LiveObject], target: HelmTarget) -> Reason
         also = f". The same goes for {format_count(len(others), 'other object')} of the chart"
     return Reason(
         "tool-error",
-        f"{first.kind} {first.name} is there already, and is not this release's: it is not marked "
-        f"as helm's{also}",
+        f"{first.kind} {first.name} already exists and is not part of this release: it lacks "
+        f"helm's label or annotations{also}",
         adoption_advice(objects, target.release, target.namespace),
         names=_object_names(first),
     )

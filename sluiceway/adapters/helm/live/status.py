@@ -77,8 +77,8 @@ class StatusRead:
             verb = "get" if forbidden["name"] else "list"
             reason = Reason(
                 "tool-error",
-                f"this account may not {verb} {forbidden['resource']}",
-                "Give it that permission.",
+                f"this account is not allowed to {verb} {forbidden['resource']}",
+                "Grant that permission.",
                 detail="denied",
                 names={"resource": forbidden["resource"]},
             )

@@ -9,8 +9,8 @@ from sluiceway.adapters.helm.live.status import StatusRead
 from sluiceway.adapters.helm.manifests import ChartManifest
 
 RERUN_ADVICE = (
-    "It does not run again by itself: fix the cause, delete it, and deploy. If the chart stays the "
-    "same, that takes `sluiceway drift` and --repair-drift."
+    "It does not run again by itself: fix the cause, delete the Job, and deploy. If the chart "
+    "stays the same, that needs `sluiceway drift` and --repair-drift."
 )
 
 
@@ -48,7 +48,7 @@ def report_on_jobs(
         jobs = jobs_read.parse(jobs_read.running.wait())
     except StepFailed as error:
         return JobReport(
-            (f"whether a Job of the release has failed can't be told: {error.reason.what}",)
+            (f"the release's Jobs could not be checked for failures: {error.reason.what}",)
         )
 
     in_chart = {manifest.address for manifest in rendered if is_plain_job(manifest)}

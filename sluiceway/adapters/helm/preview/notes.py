@@ -34,8 +34,8 @@ def row_notes(client: HelmClient, readings: ReleaseReadings) -> Iterator[str]:
     """Yield the notes that any row can have, even one that is in sync."""
     if _UNKNOWN_HOOK_WARNING in readings.render_outcome.stderr:
         yield (
-            f"helm leaves out of the chart what has an unknown event in {HOOK_ANNOTATION}, and "
-            "never makes or runs it: the job log has the event"
+            f"helm skips an object of the chart that has an unknown event in {HOOK_ANNOTATION}, "
+            "and never creates or runs it. The job log shows the event"
         )
 
     yield from client.target.ignored.unmatched_notes(
@@ -72,22 +72,22 @@ def _hook_notes(readings: ReleaseReadings) -> Iterator[str]:
             )
         elif diff.address not in deleted_addresses:
             yield (
-                f"{diff.address} is no longer in the chart, and stays in the cluster if it is "
-                "there: a hook, which helm never deletes for that"
+                f"{diff.address} is no longer in the chart, but stays in the cluster if it "
+                "exists, because helm does not delete a hook that a chart drops"
             )
 
     new_hooks = {hook.address for hook in readings.rendered if hook.is_hook}
     new_hooks -= {hook.address for hook in readings.stored if hook.is_hook}
     if converted := [address for address in deleted if address in new_hooks]:
         yield (
-            "becomes a hook, and an upgrade deletes the object that the release had: "
+            "these objects become hooks, so the upgrade deletes the existing ones: "
             f"{', '.join(converted)}"
         )
 
     if only_stored := readings.only_stored_hooks:
         yield (
-            f"a hook that no {readings.event} runs: this deploy only stores it with the release "
-            f"({', '.join(only_stored)})"
+            f"these hooks do not run on {readings.event}, so this deploy only stores them with "
+            f"the release ({', '.join(only_stored)})"
         )
 
 
@@ -117,26 +117,25 @@ def _missing_namespace_notes(client: HelmClient, live: ClusterState) -> Iterator
         return
 
     if not has_namespace(target, answer):
-        finding = "seems not to be there" if answer.denied else "is not there"
+        finding = "does not seem to exist" if answer.denied else "does not exist"
         yield (
             f"the namespace {target.namespace} {finding}: the deploy fails, unless an earlier "
-            "stack makes it or this one has createNamespace: true"
+            "stack creates it or this one has createNamespace: true"
         )
 
 
 def _describe_release_state(client: HelmClient, last: Release, base: Release | None) -> str:
     state = f"the release {client.target.release} is {last.state} since revision {last.revision}"
     if base is None:
-        return f"{state}: a deploy installs it anew"
+        return f"{state}: a deploy installs it again"
     if base is last:
         return (
-            f"{state}: no revision is deployed, and the row compares with that one, which may not "
-            "have gone out whole. `sluiceway drift` asks the cluster"
+            f"{state}: no revision is deployed, so the row compares with that revision, which may "
+            "have been applied only in part. `sluiceway drift` checks the cluster"
         )
     return (
-        f"{state}: revision {base.revision} is deployed, and the row compares with the deployed "
-        "one: what the last one left in the cluster is not on it. `sluiceway drift` asks the "
-        "cluster"
+        f"{state}: revision {base.revision} is deployed, and the row compares with it, so it omits "
+        "what the last revision left in the cluster. `sluiceway drift` checks the cluster"
     )
 
 
@@ -152,14 +151,14 @@ def _leftover_notes(readings: ReleaseReadings, last: Release) -> Iterator[str]:
     ]
     if orphans:
         yield (
-            f"left by revision {last.revision} and not in the chart, so no deploy deletes it: "
-            f"{', '.join(orphans)}"
+            f"revision {last.revision} left objects that are not in the chart, and no deploy "
+            f"deletes them: {', '.join(orphans)}"
         )
 
     if fields := list(_find_leftover_fields(readings, last)):
         yield (
-            f"set by revision {last.revision} and not in the chart, and helm may leave it (take it "
-            f"out by hand): {join_names(fields)}"
+            f"revision {last.revision} set fields that are not in the chart. Helm may leave them, "
+            f"so remove them by hand: {join_names(fields)}"
         )
 
     skipped_hooks = [
@@ -169,8 +168,8 @@ def _leftover_notes(readings: ReleaseReadings, last: Release) -> Iterator[str]:
     ]
     if skipped_hooks and readings.history.find_newest(DEPLOYED, SUPERSEDED) is None:
         yield (
-            "the install never ended, and this deploy is an upgrade, which does not run: "
-            f"{', '.join(skipped_hooks)}"
+            "the install never finished, and this deploy is an upgrade, which does not run these "
+            f"install hooks: {', '.join(skipped_hooks)}"
         )
 
 
@@ -220,7 +219,7 @@ def dropped_value_notes(client: HelmClient, base: Release, *, is_helm_3: bool) -
 
     target = client.target
     yield (
-        "this deploy drops values that the release was given and the stack lacks: "
+        "this deploy drops values that the release has but the stack's values files lack: "
         f"{join_names(names)}. To keep them, copy them from `helm get values {target.release} "
         f"{target.namespace_flag()} --revision={base.revision}` into a file of options.valuesFiles"
     )

@@ -62,7 +62,7 @@ def _moved_objects_reason(objects: list[LiveObject], stack_id: str) -> Reason:
     return Reason(
         "preparation-failed",
         f"the chart drops {join_names(addresses)}, which the stack {stack_id} has now: helm would "
-        "delete it all the same",
+        "delete it anyway",
         keep_or_delete_advice(objects),
         names={"objects": ", ".join(addresses), "stack": stack_id},
     )

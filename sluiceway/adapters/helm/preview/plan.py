@@ -56,7 +56,7 @@ def find_rollback_blocker(
         return risk
     if forecast.damaged_by_rollback:
         return (
-            "helm's rollback would take away what others put into "
+            "helm's rollback would remove fields that others added to "
             f"{join_names(forecast.damaged_by_rollback)}"
         )
     return None

@@ -45,7 +45,7 @@ def check_no_duplicates(rendered: Iterable[ChartManifest]) -> None:
     reason = Reason(
         "preparation-failed",
         f"the chart renders {second.address} twice{location}",
-        "Give one of them another name, or take it out: helm's diff shows only the first of them.",
+        "Rename or remove one of them: helm's diff shows only the first.",
         names=names,
     )
     raise StepFailed(reason)
@@ -62,7 +62,7 @@ def check_objects_have_names(diffs: Iterable[ManifestDiff]) -> None:
             reason = Reason(
                 "preparation-failed",
                 f"the chart renders a {manifest.object.kind} with generateName{location}",
-                "Give it a name: without one, what a deploy changes can't be told.",
+                "Give it a name. Without one, Sluiceway can't know what a deploy changes.",
                 names={"file": manifest.source} if manifest.source else {},
             )
             raise StepFailed(reason)
@@ -87,7 +87,7 @@ def check_api_version_changes(helm_version: Outcome, diffs: Iterable[ManifestDif
     reason = Reason(
         "tool-too-old",
         f"helm {buggy_version} deletes an object whose apiVersion changes, and the chart changes "
-        f"that of {join_names(addresses)}",
+        f"the apiVersion of {join_names(addresses)}",
         f"Install helm {needed} or newer.",
         names={
             "tool": "helm",
@@ -122,8 +122,9 @@ def check_chart_version(client: HelmClient, show_chart: Outcome) -> None:
         actual = "another one"
     reason = Reason(
         "preparation-failed",
-        f"the version {requested} of {target.chart} is not there: helm takes {actual} in its place",
-        "State the version that is there in options.version.",
+        f"the version {requested} of {target.chart} does not exist: helm would use {actual} "
+        "instead",
+        "Set options.version to a version that exists.",
         names={"chart": target.chart, "version": requested, "found": actual},
     )
     raise StepFailed(reason)
@@ -144,8 +145,8 @@ def check_stored_versions_are_served(
                 "preparation-failed",
                 f"the release that helm stored has a {kind} in {version}, which the cluster no "
                 "longer serves",
-                "No change of the chart helps. Helm's plugin mapkubeapis rewrites what is stored: "
-                f"{command}.",
+                "Changing the chart does not help. Rewrite the stored release with helm's plugin "
+                f"mapkubeapis: {command}.",
                 detail="kind-unknown",
                 names={"kind": kind, "version": version, "release": target.release},
             )
@@ -164,9 +165,9 @@ def _format_mapkubeapis_command(
     successors = [manifest for manifest in rendered if manifest.group_kind == outdated.group_kind]
     new_version = successors[0].object.api_version if successors else ""
     map_file = _format_map_file(kind, outdated.object.api_version, new_version)
-    text = f"`{command} --mapfile=map.yaml`, where map.yaml holds `{map_file}`"
+    text = f"`{command} --mapfile=map.yaml`, where map.yaml contains `{map_file}`"
     if not new_version:
-        text += f". That takes each {kind} out of the release, and deletes none"
+        text += f". That removes each {kind} from the release, and deletes none"
     return text
 
 

@@ -23,7 +23,7 @@ from sluiceway.model.changes import Change
 from sluiceway.model.sealing import Seals
 
 _UNREADABLE_UID = (
-    "this account may not get an object that the row deletes, or a Secret that it changes"
+    "this account is not allowed to get an object that the row deletes, or a Secret that it changes"
 )
 
 

@@ -89,7 +89,9 @@ def check_directory_stack(stack: Stack, root: Path) -> list[FileProblem]:
         problems = _check_nested_kustomizations(stack, directory) if target.recursive else []
         return problems + _check_manifest_files(stack, root, target)
     except OSError as error:
-        return [FileProblem("path", f"can't be read ({error.strerror}): see who may read it")]
+        return [
+            FileProblem("path", f"can't be read ({error.strerror}): check its path and permissions")
+        ]
 
 
 def check_file_stack(stack: Stack, root: Path) -> list[FileProblem]:

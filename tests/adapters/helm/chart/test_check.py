@@ -38,28 +38,28 @@ def test_nothing_is_wrong_with_a_chart_and_its_values_files(root: Path) -> None:
 def test_options_that_are_wrong_themselves_are_missing(root: Path) -> None:
     assert told(root) == []
     assert told(root, valuesFiles=["gone.yaml"]) == [
-        ":0 options.valuesFiles[0]: there is no such file: mend the path, or write it"
+        ":0 options.valuesFiles[0]: there is no such file: fix the path, or create the file"
     ]
 
 
 @pytest.mark.parametrize(
     ("chart", "expected"),
     [
-        ("./gone", "there is no such directory: mend the path, or make it"),
-        ("./Chart.yaml/x", "there is no such directory: mend the path, or make it"),
-        ("./" + "x" * 300, "there is no such directory: mend the path, or make it"),
-        ("./empty", "is no chart, for it holds no Chart.yaml: name the directory of one"),
+        ("./gone", "there is no such directory: fix the path, or create the directory"),
+        ("./Chart.yaml/x", "there is no such directory: fix the path, or create the directory"),
+        ("./" + "x" * 300, "there is no such directory: fix the path, or create the directory"),
+        ("./empty", "has no Chart.yaml: name the directory of a chart"),
         ("./x.tgz", "is a file, expected the directory of a chart"),
-        ("./nowhere", "is a link to nothing: mend it, or remove it"),
-        ("./round", "is a link to nothing: mend it, or remove it"),
-        ("../../outside", "leads out of the repo: name one in it"),
-        ("../..", "leads out of the repo: name one in it"),
-        ("./linked", "leads out of the repo: name one in it"),
-        ("./linked/..", "leads out of the repo: name one in it"),
-        ("./dangling", "Chart.yaml is a link to nothing: mend it, or remove it"),
-        ("./foreign", "Chart.yaml leads out of the repo: name one in it"),
+        ("./nowhere", "is a broken link: fix or remove it"),
+        ("./round", "is a broken link: fix or remove it"),
+        ("../../outside", "is outside the repo: use a path inside it"),
+        ("../..", "is outside the repo: use a path inside it"),
+        ("./linked", "is outside the repo: use a path inside it"),
+        ("./linked/..", "is outside the repo: use a path inside it"),
+        ("./dangling", "Chart.yaml is a broken link: fix or remove it"),
+        ("./foreign", "Chart.yaml is outside the repo: use a path inside it"),
         ("./directory", "Chart.yaml is a directory, expected a file"),
-        ("./pipe", "Chart.yaml is no regular file: put one there"),
+        ("./pipe", "Chart.yaml is not a regular file: replace it with one"),
     ],
 )
 def test_what_is_no_chart_of_this_repo(root: Path, chart: str, expected: str) -> None:
@@ -79,9 +79,7 @@ def test_what_is_no_chart_of_this_repo(root: Path, chart: str, expected: str) ->
 def test_a_chart_of_another_name_in_another_case_is_none(root: Path) -> None:
     (root / "web/other").mkdir()
     (root / "web/other/Chart.yml").touch()
-    assert told(root, chart="./other") == [
-        ":0 options.chart: is no chart, for it holds no Chart.yaml: name the directory of one"
-    ]
+    assert told(root, chart="./other") == [":0 options.chart: has no Chart.yaml: name the directory of a chart"]
 
 
 @pytest.mark.parametrize(
@@ -103,10 +101,10 @@ def test_a_chart_of_another_name_in_another_case_is_none(root: Path) -> None:
         ),
         (b"a: 1\n\tb: 1\n", 2, "can't be read as YAML: a tab in the indentation: indent with spaces"),
         (b"a: .inf\n", 1, "can't be read as YAML: expected a finite number, as JSON requires"),
-        (b"# a chart\n---\n- name: web\n", 3, "holds no mapping: write keys with their values"),
-        (b"c4n4ry\n", 1, "holds no mapping: write keys with their values"),
-        (b"false\n", 1, "holds no mapping: write keys with their values"),
-        (b'""\n', 1, "holds no mapping: write keys with their values"),
+        (b"# a chart\n---\n- name: web\n", 3, "is not a mapping: write keys with their values"),
+        (b"c4n4ry\n", 1, "is not a mapping: write keys with their values"),
+        (b"false\n", 1, "is not a mapping: write keys with their values"),
+        (b'""\n', 1, "is not a mapping: write keys with their values"),
         (b"a: 1\nb: \xe9\n", 2, "is not UTF-8 text: save it as UTF-8"),
         (b"\xff\xfea\x00", 1, "is not UTF-8 text: save it as UTF-8"),
     ],
@@ -139,16 +137,16 @@ def test_a_second_document_is_helm_s_own_affair(root: Path) -> None:
 @pytest.mark.parametrize(
     ("file", "expected"),
     [
-        ("gone.yaml", "there is no such file: mend the path, or write it"),
-        ("Chart.yaml/x", "can't be read (Not a directory): see who may read it"),
-        ("x" * 300, "can't be read (File name too long): see who may read it"),
+        ("gone.yaml", "there is no such file: fix the path, or create the file"),
+        ("Chart.yaml/x", "can't be read (Not a directory): check its path and permissions"),
+        ("x" * 300, "can't be read (File name too long): check its path and permissions"),
         ("../charts", "is a directory, expected a file"),
-        ("pipe", "is no regular file: put one there"),
-        ("nowhere.yaml", "is a link to nothing: mend it, or remove it"),
-        ("linked.yaml", "leads out of the repo: name one in it"),
-        ("linked/values.yaml", "leads out of the repo: name one in it"),
-        ("../../outside/values.yaml", "leads out of the repo: name one in it"),
-        ("../../outside/gone.yaml", "leads out of the repo: name one in it"),
+        ("pipe", "is not a regular file: replace it with one"),
+        ("nowhere.yaml", "is a broken link: fix or remove it"),
+        ("linked.yaml", "is outside the repo: use a path inside it"),
+        ("linked/values.yaml", "is outside the repo: use a path inside it"),
+        ("../../outside/values.yaml", "is outside the repo: use a path inside it"),
+        ("../../outside/gone.yaml", "is outside the repo: use a path inside it"),
     ],
 )
 def test_what_is_no_values_file_of_this_repo(root: Path, file: str, expected: str) -> None:
@@ -165,7 +163,7 @@ def test_a_link_inside_the_repo_is_a_file(root: Path) -> None:
     (root / "common.yaml").write_text("- a\n")
     (root / "web/values.yaml").symlink_to("../common.yaml")
     assert told(root, valuesFiles=["values.yaml"]) == [
-        "common.yaml:1 options.valuesFiles[0]: holds no mapping: write keys with their values"
+        "common.yaml:1 options.valuesFiles[0]: is not a mapping: write keys with their values"
     ]
 
 
@@ -175,7 +173,7 @@ def test_a_file_that_may_not_be_read(root: Path, monkeypatch: pytest.MonkeyPatch
 
     (root / "web/values.yaml").touch()
     monkeypatch.setattr(Path, "open", denied)  # a test may run as root, whom no mode keeps out
-    expected = "can't be read (Permission denied): see who may read it"
+    expected = "can't be read (Permission denied): check its path and permissions"
     assert told(root, chart="./", valuesFiles=["values.yaml"]) == [
         f":0 options.chart: Chart.yaml {expected}",
         f":0 options.valuesFiles[0]: {expected}",
@@ -188,8 +186,8 @@ def test_a_reference_that_stands_in_the_stack_s_directory_too(root: Path, there:
     (root / "web/charts/redis").mkdir() if there == "directory" else (root / "web/charts/redis").touch()
     (problem,) = told(root, chart="charts/redis", version="1.2.3")
     assert problem == (
-        ":0 options.chart: charts/redis stands in the stack's directory too, and helm would take that: write "
-        "`./charts/redis` and no version for it, or rename it"
+        ":0 options.chart: charts/redis also exists in the stack's directory, and helm would use that: write "
+        "`./charts/redis` without a version, or rename it"
     )
     assert told(root, chart="bitnami/redis", version="1.2.3") == []
 

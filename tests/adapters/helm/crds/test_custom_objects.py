@@ -47,7 +47,7 @@ def told(kinds: CustomKinds) -> str:
 def test_only_a_first_install_makes_definitions_and_only_missing_ones(tmp_path: Path) -> None:
     kinds = deploy(tmp_path, [], [definition(kind="Own")], [NEW, definition(kind="Gadget"), definition(kind="Own")])
     assert [item.object.name for item in kinds.crds_to_create] == ["gadgets.example.com"]
-    assert "leaves it so: widgets.example.com (spec.colour)" in told(kinds)
+    assert "does not change that: widgets.example.com (spec.colour)" in told(kinds)
     assert replace(kinds, event="upgrade").crds_to_create == []
 
 

@@ -86,16 +86,19 @@ class Upgrade:
     ("upgrade", "why_not"),
     [
         (Upgrade(), ""),
-        (Upgrade(before=(A,)), "uninstall could delete what was there before: ConfigMap/shop/a"),
-        (Upgrade((made("Namespace"),), before=(made("Namespace"),)), "there before: Namespace/a"),
-        (Upgrade((hook(A, "post-delete"),), before=(A,)), "there before: ConfigMap/shop/a"),
+        (Upgrade(before=(A,)), "uninstall could delete objects that existed before: ConfigMap/shop/a"),
+        (Upgrade((made("Namespace"),), before=(made("Namespace"),)), "existed before: Namespace/a"),
+        (Upgrade((hook(A, "post-delete"),), before=(A,)), "existed before: ConfigMap/shop/a"),
         (Upgrade((hook(A, "pre-rollback"),), before=(A,)), ""),
         (Upgrade((A, B), (A,), "deployed", (A,)), ""),
-        (Upgrade((A, B), (A,), "deployed failed", (A, B)), "rollback could delete what was there before: ConfigMap"),
-        (Upgrade((A,), (hook(A),), "deployed", (A,)), "there before: ConfigMap/shop/a"),
-        (Upgrade((A,), (A, hook(B, "pre-rollback")), "deployed", (A, B)), "there before: ConfigMap/shop/b"),
+        (
+            Upgrade((A, B), (A,), "deployed failed", (A, B)),
+            "rollback could delete objects that existed before: ConfigMap",
+        ),
+        (Upgrade((A,), (hook(A),), "deployed", (A,)), "existed before: ConfigMap/shop/a"),
+        (Upgrade((A,), (A, hook(B, "pre-rollback")), "deployed", (A, B)), "existed before: ConfigMap/shop/b"),
         (Upgrade((A,), (A, hook(B, "pre-rollback")), "deployed", (A,)), ""),
-        (Upgrade(states="uninstalled"), "erase the history"),
+        (Upgrade(states="uninstalled"), "erase the release's kept history"),
         (Upgrade((A,), (A,), "superseded failed"), "no revision is deployed"),
         (Upgrade((A,), (A,), "deployed superseded failed"), "back to revision 2"),
     ],
@@ -109,7 +112,9 @@ def test_helm_may_undo_a_deploy_only_where_that_loses_nothing(tmp_path: Path, up
 def test_an_object_that_may_not_be_read_is_at_risk_and_not_called_gone() -> None:
     named = ObjectRef("v1", "ConfigMap", "shop", "a")
     live = ClusterState(denied={named: unreadable("", "")})
-    assert str(rollback.find_undo_risk(History(), (), items(A), live)).endswith("ConfigMap/shop/a (may not be read)")
+    assert str(rollback.find_undo_risk(History(), (), items(A), live)).endswith(
+        "ConfigMap/shop/a (no permission to read it)"
+    )
     found = Leftovers.between(ClusterState({named: items(A)[0].object}), live, [named])
     assert found == Leftovers(unreadable={"ConfigMap/shop/a"})
 
@@ -147,10 +152,10 @@ def test_a_release_that_somebody_worked_on_has_moved(tmp_path: Path, now: str) -
 @pytest.mark.parametrize(
     ("before", "after", "note", "verbs"),
     [
-        ((), (A,), "made by this deploy, and still there: ", ["applied"]),
-        ((A,), (config("a", k="v"),), "changed, and not put back: ", ["applied"]),
-        ((A,), (), "deleted, and not put back: ", ["deleted"]),
-        ((A,), (marked(A, uid="2"),), "deleted and made anew: ", ["applied", "deleted"]),
+        ((), (A,), "created by this deploy, and not removed: ", ["applied"]),
+        ((A,), (config("a", k="v"),), "changed, and not restored: ", ["applied"]),
+        ((A,), (), "deleted, and not restored: ", ["deleted"]),
+        ((A,), (marked(A, uid="2"),), "deleted and recreated: ", ["applied", "deleted"]),
         ((), (marked(A, deletionTimestamp="now"),), "being deleted: ", []),
         ((A,), (marked(A, annotations={"deployment.kubernetes.io/revision": "3"}),), "no object ", []),
     ],
@@ -173,7 +178,7 @@ def test_the_claims_of_a_stateful_set_are_among_what_stays(tmp_path: Path) -> No
 @pytest.mark.parametrize(
     ("upgrade", "note"),
     [
-        (Upgrade(after=(B,)), "ConfigMap/shop/b should go, and is still there"),
+        (Upgrade(after=(B,)), "ConfigMap/shop/b should have been deleted, but still exists"),
         (Upgrade(after=(marked(B, deletionTimestamp="now"),)), "is still being deleted"),
         (Upgrade(states_after=exited()), "could not be checked, nor that ConfigMap/shop/b is gone"),
         (Upgrade(after=(marked(B, uid="2"),)), ""),

@@ -206,7 +206,7 @@ def test_another_render_moved_the_stack_and_deploys_nothing(
     assert steps(here) == [TEMPLATE]
     assert result.moved
     assert (result.reason.detail, dict(result.reason.names)) == ("random-render", {"objects": objects})
-    assert f"the chart renders something else than it did for the preview: {objects}. " in result.reason.text
+    assert f"the chart renders differently than it did for the preview: {objects}. " in result.reason.text
     assert result.notes == NOT_DEPLOYED
     assert "v4lue" not in f"{result!r} {result.reason.text}"
 
@@ -284,9 +284,9 @@ def test_only_two_unlike_renders_are_chance(tmp_path: Path, render: Outcome, det
 @pytest.mark.parametrize(
     ("case", "detail", "note"),
     [
-        ("rolled-back-timeout.upgrade", "not-ready", "helm rolled the release back, as far as it said; hooks and "),
-        ("uninstalled-invalid.upgrade", None, "helm uninstalled the release, as far as it said; hooks, "),
-        ("rollback-timeout.upgrade", "rollback-failed", "the deploy was half done, and so is the rollback. "),
+        ("rolled-back-timeout.upgrade", "not-ready", "helm reports that it rolled the release back; hooks and "),
+        ("uninstalled-invalid.upgrade", None, "helm reports that it uninstalled the release; hooks, "),
+        ("rollback-timeout.upgrade", "rollback-failed", "both the deploy and its rollback are incomplete. "),
     ],
 )
 def test_what_an_upgrade_that_failed_left(
@@ -303,7 +303,7 @@ def test_what_an_upgrade_that_failed_left(
 
 def test_an_uninstall_that_failed_too(tmp_path: Path) -> None:
     result = failed(at(tmp_path, "v3.18.0", exited(TEXTS["forbidden.install-3.18.0"])))
-    assert result.notes[0].startswith("what this first deploy made may still be there, in part or whole. ")
+    assert result.notes[0].startswith("some or all of the objects that this first deploy created may still exist. ")
 
 
 @pytest.mark.parametrize(
@@ -317,7 +317,7 @@ def test_an_upgrade_whose_end_could_not_be_recorded(tmp_path: Path, cause: str, 
     result = failed(at(tmp_path, ended=exited(f"Error: UPGRADE FAILED: update: failed to update: {cause}\n")))
     assert result.reason.detail == detail
     (note,) = result.notes
-    assert note.startswith("how far the deploy came can't be told")
+    assert note.startswith("it is unknown how far the deploy got")
 
 
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
@@ -333,8 +333,8 @@ def test_an_upgrade_that_was_ended_and_could_roll_back(tmp_path: Path, version: 
     result = failed(at(tmp_path, f"v{version}", Outcome(ended, 1, b"", stderr, limit=10)))
     (note,) = result.notes
     # Helm's upgrade goes on beside its rollback: seen, objects of the deploy and objects that it had deleted.
-    assert note.startswith("helm rolled the release back, as far as it said")
-    assert "may be as this deploy wanted it, or gone" in note
+    assert note.startswith("helm reports that it rolled the release back")
+    assert "may have its new state, or be gone" in note
 
 
 @pytest.mark.parametrize(
@@ -352,7 +352,7 @@ def test_an_upgrade_that_was_ended_and_could_roll_back(tmp_path: Path, version: 
 def test_where_helm_did_not_say_what_it_left_the_way_to_see_it_is_told(tmp_path: Path, outcome: Outcome) -> None:
     result = failed(at(tmp_path, ended=outcome))
     (note,) = result.notes
-    assert note.startswith("how far the deploy came can't be told. `sluiceway drift` asks the cluster")
+    assert note.startswith("it is unknown how far the deploy got. `sluiceway drift` checks the cluster")
 
 
 @pytest.mark.parametrize("ended", ["interrupted", "timed-out", "not-started"])

@@ -80,7 +80,7 @@ def test_a_failure_from_before_the_upgrade_does_not_fail_the_fix(waited, name, d
 def test_by_default_only_a_job_that_has_failed_counts(waited, before):
     assert cause(waited(job(), job("Failed"), before=before, flag=None)) == "it failed"
     (note,) = waited(job(), job(), job("Failed"), before=before, flag=None).notes
-    assert "it still runs" in note
+    assert "it is still running" in note
     assert isinstance(waited(job(), None, before=before, flag=None), Deployed)
     assert waited(job(), job("Failed"), before=before, flag=None, wait=False) == Deployed()
 

@@ -112,7 +112,7 @@ class Case:
             yield f"release {self.release.state}"
         if (self.directory / "three-way.json").exists():
             yield from (f"drift {line}" for line in self.lines(self.drift().drift))
-            yield from (f"untold {note.split(':')[0].strip(' :')}" for note in self.drift().notes)
+            yield from (f"untold {note.partition(',')[0]}" for note in self.drift().notes)
 
     def lines(self, changes: tuple[Change, ...], unseen: tuple[str, ...] = ()) -> Iterator[str]:
         for change in changes:

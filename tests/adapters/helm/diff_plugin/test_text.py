@@ -277,7 +277,7 @@ def test_what_is_called_string_data_is_data() -> None:
 def test_a_secret_without_a_stand_in_is_refused(value: Any) -> None:
     before, after = secret({"k": value}), secret({"k": "++++++++ # (3 bytes)"})
     reason = refusal(of_trees(before, after))
-    assert "stand-ins" in reason.text
+    assert "placeholders" in reason.text
     assert CANARY not in repr(reason)
 
 

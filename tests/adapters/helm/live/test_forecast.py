@@ -163,7 +163,7 @@ def test_a_field_that_somebody_holds_is_a_conflict_or_written_over(
     client: HelmClient, code: str, server_side: bool
 ) -> None:
     found = seen(client, config(a="old"), config(a=code), there(config(a="hand"), hand="data.a"), server_side)
-    assert ("has made this change there already" in str(found.field_notes)) == (code == "hand")
+    assert ("has made this change in the cluster" in str(found.field_notes)) == (code == "hand")
     said = "" if code == "hand" else f"data.a of ConfigMap/shop/a ({HAND})"
     assert (describe_fields(found.conflicts), describe_fields(found.reverted_drift)) == (
         (said, "") if server_side else ("", said)
@@ -186,7 +186,7 @@ def test_a_patch_that_drops_a_map_takes_the_keys_of_others_along(
 ) -> None:
     filled, bare = made(kind, data={"a": "YQ=="}), made(kind, **without)
     live = there(made(kind, data={"a": "YQ==", "theirs": "YQ=="}), "data.a", "data.theirs")
-    assert ("GOES" in str(seen(client, filled, bare, live, server_side).field_notes)) != server_side
+    assert ("IS REMOVED" in str(seen(client, filled, bare, live, server_side).field_notes)) != server_side
     assert bool(seen(client, bare, filled, live, server_side).damaged_by_rollback) != server_side
     assert seen(client, filled, made(kind, data={}), live, server_side).changes == ()
     assert bool(seen(client, bare, bare, live, server_side).false_drift) == (server_side and bool(without))

@@ -35,4 +35,4 @@ def test_what_no_values_file_sets_is_named(tmp_path: Path, given: str, file: str
     )
     assert isinstance(start, Release)
     said = "".join(notes.dropped_value_notes(HelmClient.for_stack(workplace), start, is_helm_3=is_helm_3))
-    assert said.partition("lacks: ")[2].partition(". To keep")[0] == lost
+    assert said.partition("lack: ")[2].partition(". To keep")[0] == lost

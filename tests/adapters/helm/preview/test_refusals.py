@@ -85,7 +85,7 @@ def test_another_one_fails_the_preview(scene: PreviewScene) -> None:
     found = told(scene, "1.2.3+b", printed(CHART.format("1.2.3")))
     assert isinstance(found, Failure)
     assert found.reason.kind == "preparation-failed"
-    assert found.reason.what == f"the version 1.2.3+b of {OCI} is not there: helm takes 1.2.3 in its place"
+    assert found.reason.what == f"the version 1.2.3+b of {OCI} does not exist: helm would use 1.2.3 instead"
 
 
 @pytest.mark.parametrize(

@@ -48,8 +48,8 @@ def test_an_uninstalled_release_is_made_anew(scene: PreviewScene) -> None:
     found = scene.row()
     assert found.diff.changes == (Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "create"),)
     assert found.notes == (
-        "the release web is uninstalled since revision 3: a deploy installs it anew",
-        "a failure of this deploy is not rolled back, since helm's uninstall would erase the history that was kept",
+        "the release web is uninstalled since revision 3: a deploy installs it again",
+        "a failure of this deploy is not rolled back, since helm's uninstall would erase the release's kept history",
     )
 
 
@@ -129,9 +129,11 @@ def test_what_helm_leaves_behind_is_forgotten_and_told(scene: PreviewScene) -> N
 def test_the_notes_say_why_it_stays(scene: PreviewScene) -> None:
     scene.release = printed(stored(OLD, kept(config("k")), hook(config("h"))))
     of_kept, of_hook = scene.row().notes
-    assert of_kept.startswith("ConfigMap/shop/k is no longer in the chart and stays in the cluster: its annotation")
+    assert of_kept.startswith(
+        "ConfigMap/shop/k is no longer in the chart and stays in the cluster, because of its annotation"
+    )
     assert of_hook.startswith(
-        "ConfigMap/shop/h is no longer in the chart, and stays in the cluster if it is there: a hook"
+        "ConfigMap/shop/h is no longer in the chart, but stays in the cluster if it exists, because helm"
     )
 
 
@@ -142,7 +144,7 @@ def test_a_hook_of_another_event_is_only_stored(scene: PreviewScene) -> None:
     scene.release, scene.render = printed(stored(OLD)), printed(manifest(OLD, idle, runs))
     row = scene.row(keep=True)
     assert row.notes == (
-        "a hook that no upgrade runs: this deploy only stores it with the release (ConfigMap/shop/idle)",
+        "these hooks do not run on upgrade, so this deploy only stores them with the release (ConfigMap/shop/idle)",
     )
     assert [it.name for it in row.diff.changes if it.only_stored] == ["shop/idle"]
     assert row.plan is not None
@@ -153,7 +155,7 @@ def test_an_object_that_goes_because_it_becomes_a_hook_is_told(scene: PreviewSce
     scene.release, scene.render = printed(stored(OLD)), printed(manifest(hook(OLD)))
     row = scene.row()
     assert [(change.op, change.address) for change in row.diff.changes] == [("delete", "ConfigMap/shop/a")]
-    assert row.notes == ("becomes a hook, and an upgrade deletes the object that the release had: ConfigMap/shop/a",)
+    assert row.notes == ("these objects become hooks, so the upgrade deletes the existing ones: ConfigMap/shop/a",)
 
 
 # what is kept for the deploy

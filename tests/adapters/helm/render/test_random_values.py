@@ -103,7 +103,7 @@ def test_the_notes_tell_a_first_draw_from_one_over_a_value_and_name_no_key() -> 
         found.notes("install", (), ClusterState()),
         found.notes("upgrade", read(login("c")), ClusterState()),
     )
-    assert (new.startswith("drawn by"), anew.startswith("DRAWN ANEW")) == (True, True)
+    assert (new.startswith("the chart generates"), anew.startswith("REGENERATED")) == (True, True)
     assert all("Secret/shop/login (data)" in note and "key-name" not in note for note in (new, anew))
     gone = ClusterState({ObjectRef("v1", "Secret", "shop", "login"): None})
     assert list(found.notes("upgrade", read(login("c")), gone)) == [anew]

@@ -307,4 +307,4 @@ def test_a_directory_that_may_not_be_read_is_a_problem(tmp_path: Path, monkeypat
 
     make(tmp_path, "web/a.yaml")
     monkeypatch.setattr(os, "scandir", refused)
-    assert problems(tmp_path) == [("path", "can't be read (Permission denied): see who may read it")]
+    assert problems(tmp_path) == [("path", "can't be read (Permission denied): check its path and permissions")]
