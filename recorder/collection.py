@@ -277,8 +277,8 @@ def _record_and_compare(
 
     if not _matches_stored_snapshots(assertion, replayed.snapshot, old_format=old_format):
         raise SnapshotError(
-            "Recorded, but its snapshot is missing or differs. "
-            "Review it, or: pytest --snapshot-update"
+            "The scenario was recorded, but its snapshot is missing or differs. "
+            "Review the change, or accept it with: pytest --snapshot-update"
         )
 
 

@@ -12,8 +12,8 @@ from recorder.stack_snapshot import StackSnapshot
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.trees import MISSING
 
-_LEGEND: Final = "What Sluiceway shows (+) is not what the snapshot holds (-)."
-_UPDATE_ADVICE: Final = "If it is right, run again with --snapshot-update."
+_LEGEND: Final = "Sluiceway's output (+) differs from the snapshot (-)."
+_UPDATE_ADVICE: Final = "If the new output is right, run again with --snapshot-update."
 _MAX_LINES_PER_STACK: Final = 200
 
 

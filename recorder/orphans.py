@@ -59,7 +59,7 @@ def _find_orphans_in_recording(directory: Path) -> Iterator[Orphan]:
 
     for file in extra_files:
         if not file.name.startswith("."):
-            yield Orphan(file, f"{MANIFEST} does not name it")
+            yield Orphan(file, f"{MANIFEST} does not list this file")
 
 
 def find_orphaned_snapshots(scenarios_directory: Path) -> Iterator[Orphan]:

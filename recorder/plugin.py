@@ -21,9 +21,9 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         "--cluster",
         choices=CLUSTERS,
         default=None,
-        help="Where --record-mode records: kind makes clusters on Docker, local runs a control "
-        "plane as plain processes, none reaches no cluster. Default: as the recording at hand was "
-        "made; a new one with kind.",
+        help="The cluster that --record-mode uses: kind creates clusters on Docker, local runs a "
+        "control plane as plain processes, and none uses no cluster. Default: the cluster of the "
+        "existing recording, or kind for a new one.",
     )
 
 
@@ -32,6 +32,6 @@ def pytest_configure(config: pytest.Config) -> None:
     for package, option in _REQUIRED_PLUGINS.items():
         if not hasattr(config.option, option):
             raise pytest.UsageError(
-                f"the plugin recorder needs {package}: pip install 'sluiceway[recorder]'"
+                f"the recorder plugin needs {package}: pip install 'sluiceway[recorder]'"
             )
     config.pluginmanager.import_plugin("recorder.collection")

@@ -139,18 +139,21 @@ def _check_recording_is_current(
     scenario_steps = [(step.name, step.action) for step in scenario.recorded_steps]
     recording_steps = [(step.name, step.action) for step in recording.steps]
     if scenario_steps != recording_steps or scenario.repository != recording.repository:
-        raise RecordingError(f"{recording.path} is of another {scenario.file.name}{advice}")
+        raise RecordingError(
+            f"{recording.path} was recorded from a different version of "
+            f"{scenario.file.name}{advice}"
+        )
 
     for name, checkout in checkouts.items():
         if recording.step(name).files != checkout.files:
             raise RecordingError(
-                f"{recording.path}: the files of step {name} are not what {scenario.file.name} "
-                f"now makes of examples/{scenario.example}{advice}"
+                f"{recording.path}: the files of step {name} differ from those that "
+                f"{scenario.file.name} now produces from examples/{scenario.example}{advice}"
             )
 
     if scenario.digest and pins.find_scenario_digest(recording) not in ("", scenario.digest):
         raise RecordingError(
-            f"{recording.path} was recorded before the steps or the setting of "
+            f"{recording.path} was recorded before the steps or the setup of "
             f"{scenario.file.name} changed{advice}"
         )
 
@@ -235,7 +238,9 @@ class _Replayer:
         if unused_commands:
             stack_ids = ", ".join(result["stack"] for result in run.player.results)
             location = f"step {step_name} of {self.result.recording.path}, stack {stack_ids}"
-            message = "\n  ".join([f"Recorded and not asked for ({location}):", *unused_commands])
+            message = "\n  ".join(
+                [f"Recorded commands that were not run ({location}):", *unused_commands]
+            )
             raise CommandsDifferError(message, self.result, step_name, is_complete=True)
 
 

@@ -75,7 +75,7 @@ class LocatedNode:
             key = LocatedNode(key_node, self.file)
             name = key.text()
             if name not in allowed:
-                key.fail(f"unknown key {name!r}; known here: {', '.join(allowed)}")
+                key.fail(f"unknown key {name!r}; allowed keys: {', '.join(allowed)}")
             values[name] = LocatedNode(value_node, self.file)
 
         for name in required:
@@ -98,7 +98,7 @@ class LocatedNode:
     def text(self) -> str:
         """Return a scalar as it is written, even if it looks like a number or a boolean."""
         if not isinstance(self.node, yaml.ScalarNode) or self.node.tag == "tag:yaml.org,2002:null":
-            self.fail("a text is expected")
+            self.fail("a string is expected")
         return str(self.node.value)
 
     def strings(self) -> tuple[str, ...]:
@@ -140,7 +140,8 @@ class LocatedNode:
             return loader.construct_document(self.node)
         except (yaml.YAMLError, AttributeError, LookupError, ValueError):
             self.fail(
-                "a value here looks like a date or another YAML type, but is none: put it in quotes"
+                "a value here looks like a date or another YAML type, but is not a valid one: "
+                "put it in quotes"
             )
         finally:
             loader.dispose()

@@ -85,7 +85,7 @@ def _dry_run(scenario: Scenario, root: Path) -> Checkouts:
         elif isinstance(step, Publish):
             if not (root / step.chart / "Chart.yaml").is_file():
                 location = scenario.location("steps", index)
-                raise ScenarioError(f"{location}: {step.chart} holds no Chart.yaml")
+                raise ScenarioError(f"{location}: {step.chart} has no Chart.yaml")
 
         elif isinstance(step, FileStep):
             with scenario.locate_errors("steps", index):
@@ -142,7 +142,7 @@ def resolve_tools(scenario: Scenario, version: str) -> dict[str, tuple[str, str]
         tool = outside_tool(scenario.home / "scenarios", program, scenario.tool, version)
         if tool is None:
             raise ScenarioError(
-                f"{scenario.location('steps', index)}: {program} is no tool that "
+                f"{scenario.location('steps', index)}: {program} is not a tool that "
                 f"scenarios/versions.yaml lists for use with {scenario.tool} {version}"
             )
         tools_by_program[program] = tool

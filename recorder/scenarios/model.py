@@ -79,7 +79,7 @@ class Scenario:
         """Read ``file``. Raise a ``ScenarioError`` with the line of the first mistake."""
         if file.suffix != ".yaml":
             raise ScenarioError(
-                f"{file}:1: a scenario's file ends in .yaml: rename it to {file.stem}.yaml"
+                f"{file}:1: a scenario file must end in .yaml: rename it to {file.stem}.yaml"
             )
 
         document = LocatedNode.load(file)
@@ -190,7 +190,7 @@ def _parse_namespaces(node: LocatedNode | None) -> tuple[str, ...]:
             item.fail(f"the namespace {name} is listed twice")
         if name in SYSTEM_NAMESPACES:
             item.fail(
-                f"the namespace {name} counts as the cluster's own and is never emptied: "
+                f"the namespace {name} belongs to the cluster and is never emptied: "
                 "choose another name"
             )
         names.append(name)

@@ -309,7 +309,7 @@ def select_stacks(step: ActionStep, stacks: tuple[Stack, ...]) -> tuple[Stack, .
     selected = tuple(stack for stack in stacks if stack.id == step.stack)
     if not selected:
         known_ids = ", ".join(stack.id for stack in stacks)
-        raise ScenarioError(f"there is no stack {step.stack!r}; known: {known_ids}")
+        raise ScenarioError(f"there is no stack {step.stack!r}; the stacks are: {known_ids}")
     return selected
 
 

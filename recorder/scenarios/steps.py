@@ -160,7 +160,7 @@ class _StepNames:
         if self._counts[name] > 1:
             name = f"{name}-{self._counts[name]}"
         if name in self._assigned:
-            node.fail(f"an earlier step is named {name} too: give one of them another name")
+            node.fail(f"an earlier step is also named {name}: rename one of them")
         self._assigned.add(name)
         return name
 
@@ -173,7 +173,7 @@ def _fill_in_tool(step: Outside, tool: str) -> Outside:
 def _parse_step(node: LocatedNode) -> Step:
     kind = _get_first_key(node)
     if kind not in _PARSERS:
-        node.fail(f"a step starts with one of {', '.join(_PARSERS)}")
+        node.fail(f"a step must start with one of {', '.join(_PARSERS)}")
     return _PARSERS[kind](node)
 
 
@@ -221,16 +221,16 @@ def _parse_outside(node: LocatedNode, extra_keys: tuple[str, ...] = ()) -> Outsi
     if "running" in fields:
         return _parse_background_command(node, argv, extra_keys)
     if "killed" in fields:
-        fields["killed"].fail("killed needs running")
+        fields["killed"].fail("killed requires the key running")
 
     seconds = _parse_optional(
-        fields, "killed_after", r"[1-9]\d?", "a number of seconds is expected, 1 to 99"
+        fields, "killed_after", r"[1-9]\d?", "a number of seconds from 1 to 99 is expected"
     )
     not_before = _parse_optional(
-        fields, "not_before", r"\w+/\S+", "an object is expected, as Job/migrate"
+        fields, "not_before", r"\w+/\S+", "an object is expected, such as Job/migrate"
     )
     if not_before and not seconds:
-        fields["not_before"].fail("not_before needs killed_after")
+        fields["not_before"].fail("not_before requires the key killed_after")
 
     return Outside(
         argv,
@@ -258,7 +258,7 @@ def _parse_background_command(
     fields = node.mapping(("outside", "running", "killed", "environment", *extra_keys))
     return Outside(
         argv,
-        running=fields["running"].matching(r".+", "a text that the command prints is expected"),
+        running=fields["running"].matching(r".+", "a string that the command prints is expected"),
         killed=parse_flag(fields, "killed"),
         environment=_parse_environment(fields),
     )
@@ -321,7 +321,7 @@ def _parse_environment(fields: _Fields) -> Variables:
     names = node.keys()
     for name in names:
         if not (name.isascii() and name.isidentifier()):
-            node.fail(f"{name} is no name of a variable")
+            node.fail(f"{name} is not a valid variable name")
     return tuple((name, value.text()) for name, value in node.mapping(names).items())
 
 
@@ -341,7 +341,7 @@ def parse_relative_path(node: LocatedNode) -> str:
     if path.is_absolute() or ".." in path.parts or not path.parts:
         node.fail("a relative path inside the example is expected")
     if _IMPOSSIBLE_FILE_NAME.search(text.encode()):
-        node.fail("no file can have this name")
+        node.fail("the path has a NUL byte, or a name longer than 255 bytes")
     return text
 
 

@@ -92,7 +92,7 @@ def apply_step(step: FileStep, root: Path) -> None:
     # Removing a link changes only the directory that contains it, wherever the link leads.
     changed_path = path.parent if isinstance(step, Remove) else path
     if not is_inside(changed_path, root):
-        raise ScenarioError(f"{step.file}: a link leads out of the example")
+        raise ScenarioError(f"{step.file}: a symlink leads out of the example")
 
     match step:
         case Edit():
@@ -122,7 +122,7 @@ def _write_file(path: Path, content: bytes, *, step_label: str) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(content)
     except OSError as error:
-        raise ScenarioError(f"{step_label}: no file can be made there ({error.strerror})") from None
+        raise ScenarioError(f"{step_label}: the file can't be created ({error.strerror})") from None
 
 
 def _remove(step: Remove, path: Path) -> None:

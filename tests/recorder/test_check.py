@@ -32,9 +32,9 @@ def mistake(file: Path) -> str:
         (EDIT * 2, "7: edit app/settings.yaml: the text to replace occurs 0 times"),
         ("  - remove: app\n" + EDIT, "7: edit app/settings.yaml: there is no such file"),
         ("  - remove: ap", "6: remove ap: there is no such file"),
-        ("  - {write: app, text: a}", "6: write app: no file can be made there"),
-        ("  - {write: app/settings.yaml/a, text: a}", "6: write app/settings.yaml/a: no file can be made there"),
-        (ASK + "    stack: ap", "7: there is no stack 'ap'; known: app"),
+        ("  - {write: app, text: a}", "6: write app: the file can't be created"),
+        ("  - {write: app/settings.yaml/a, text: a}", "6: write app/settings.yaml/a: the file can't be created"),
+        (ASK + "    stack: ap", "7: there is no stack 'ap'; the stacks are: app"),
         ("  - remove: sluiceway.yaml\n" + ASK, "7: there is no stack: list one"),
         ("  - remove: app\n" + ASK, "7: sluiceway.yaml:2: stacks[0].path: "),
         (STACKS + "    options:\n      prun: true", "10: at step 1, stacks[0].options.prun: "),
@@ -43,10 +43,10 @@ def mistake(file: Path) -> str:
         ("services: [regsitry]", "6: one of registry, charts"),
         ("  - {publish: app, to: charts}", "6: charts is not started"),
         ("  - {write: a, text: 'oci://registry.test:5000/a'}", "6: registry is not started"),
-        ("  - {publish: app, to: charts}\nservices: [charts]", "6: app holds no Chart.yaml"),
-        ("  - outside: [kubctl]", "6: kubctl is no tool that scenarios/versions.yaml lists"),
-        ("  - outside: [kubectl-1.3]", "6: kubectl-1.3 is no tool"),
-        ("  - outside: [helm-]", "6: helm- is no tool"),
+        ("  - {publish: app, to: charts}\nservices: [charts]", "6: app has no Chart.yaml"),
+        ("  - outside: [kubctl]", "6: kubctl is not a tool that scenarios/versions.yaml lists"),
+        ("  - outside: [kubectl-1.3]", "6: kubectl-1.3 is not a tool"),
+        ("  - outside: [helm-]", "6: helm- is not a tool"),
     ],
 )
 def test_a_mistake_is_told_with_its_line(repo: Repo, more: str, told: str) -> None:
@@ -61,4 +61,4 @@ def test_a_step_changes_nothing_outside_its_copy_of_the_example(repo: Repo) -> N
     kept = repo.write("shared/a", "kept")
     (repo.root / "examples/small/shared").symlink_to(kept.parent)
     file = repo.scenario("a", SCENARIO + "  - {write: shared/a, text: lost}")
-    assert (mistake(file), kept.read_text()) == ("6: shared/a: a link leads out of the example", "kept")
+    assert (mistake(file), kept.read_text()) == ("6: shared/a: a symlink leads out of the example", "kept")

@@ -77,7 +77,7 @@ def test_a_preview_is_asked_for_each_stack_in_turn(stage: Stage) -> None:
 def test_a_step_may_be_for_one_stack(stage: Stage) -> None:
     (tools,) = stage.play("preview", stack="tools")
     assert tools["stack"] == "tools"
-    with pytest.raises(ScenarioError, match=r"there is no stack 'absent'; known: app, tools"):
+    with pytest.raises(ScenarioError, match=r"there is no stack 'absent'; the stacks are: app, tools"):
         stage.play("preview", stack="absent")
 
 

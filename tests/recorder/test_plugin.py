@@ -94,7 +94,7 @@ def test_a_wrong_file_is_one_failing_test_and_is_told_before_anything_is_recorde
     repo.scenario("a", SCENARIO, tool="unlisted")
     record(pytester, "rewrite", failed=5, passed=1).stdout.fnmatch_lines(
         [
-            "*/x.yaml:6: unknown key 'colour'; known here: description, example, *",
+            "*/x.yaml:6: unknown key 'colour'; allowed keys: description, example, *",
             "*/y.yaml:6: remove absent: there is no such file",
             "*/z.yml:1: * rename it to z.yaml",
             "*/versions.yaml:1: the versions of unlisted are missing",
@@ -148,7 +148,7 @@ def test_a_misplaced_scenario_and_a_missing_snapshot_are_told_plainly(pytester: 
     repo.write("scenarios/mine.yaml", "steps: [preview: recorded]")
     said = run(pytester, "--record-mode=once", outcome={"failed": 2}).stdout.str()
     assert "scenarios/mine.yaml: a scenario belongs in scenarios/<tool>/" in said
-    assert "Recorded, but its snapshot is missing or differs" in said
+    assert "The scenario was recorded, but its snapshot is missing or differs" in said
     said = run(pytester, outcome={"failed": 2}).stdout.str()
     assert "run again with --snapshot-update" in said
     assert "def plays" not in said
@@ -316,7 +316,9 @@ def test_a_snapshot_that_no_longer_holds_fails_the_test_and_only_an_update_chang
     snapshot(repo).write_text("[]\n")
     run(pytester, outcome={"failed": 1})
     result = run(pytester, "--record-mode=rewrite", "--cluster=none", outcome={"failed": 1})
-    result.stdout.fnmatch_lines(["_* version *_", "Recorded, but its snapshot *", "[-=]* summary *"], consecutive=True)
+    result.stdout.fnmatch_lines(
+        ["_* version *_", "The scenario was recorded, but its snapshot *", "[-=]* summary *"], consecutive=True
+    )
     assert snapshot(repo).read_text() == "[]\n"
     run(pytester, "--snapshot-update", outcome={"passed": 1})
     run(pytester, outcome={"passed": 1})
@@ -445,7 +447,7 @@ def test_without_what_it_builds_on_the_plugin_says_what_to_install(
     monkeypatch.setenv("PYTEST_PLUGINS", os.environ["PYTEST_PLUGINS"].replace(blocked, "").strip(","))
     result = run(pytester)
     assert result.ret == pytest.ExitCode.USAGE_ERROR
-    result.stderr.fnmatch_lines([f"*the plugin recorder needs {package}: pip install 'sluiceway?recorder?'*"])
+    result.stderr.fnmatch_lines([f"*the recorder plugin needs {package}: pip install 'sluiceway?recorder?'*"])
 
 
 def test_a_conftest_may_load_the_plugin_too(pytester: pytest.Pytester, repo: Repo) -> None:

@@ -100,19 +100,23 @@ def test_a_command_that_is_left_over_fails_the_test(repo: Repo) -> None:
 )
 def test_a_recording_of_another_scenario_is_refused(repo: Repo, old: str, new: str) -> None:
     repo.scenario("a", TEXT.replace(old, new))
-    with pytest.raises(RecordingError, match=r"is of another a.yaml\n  record: "):
+    with pytest.raises(RecordingError, match=r"from a different version of a.yaml\n  record: "):
         replay(load(repo), kept(repo))
 
 
 def test_a_recording_of_an_example_that_changed_is_refused(repo: Repo) -> None:
     repo.write("examples/small/app/more.yaml", "{}\n")
-    with pytest.raises(RecordingError, match=r"step preview are not what a.yaml now makes of examples/small"):
+    with pytest.raises(
+        RecordingError, match=r"step preview differ from those that a.yaml now produces from examples/small"
+    ):
         replay(load(repo), kept(repo))
 
 
 def test_an_edit_that_changed_is_noticed_too(repo: Repo) -> None:
     repo.scenario("a", TEXT.replace("CANARY again", "CANARY anew"))
-    with pytest.raises(RecordingError, match=r"step after are not what a.yaml now makes of examples/small"):
+    with pytest.raises(
+        RecordingError, match=r"step after differ from those that a.yaml now produces from examples/small"
+    ):
         replay(load(repo), kept(repo))
 
 
