@@ -15,9 +15,9 @@ ASK = "  - preview: arranged\n"
 
 @pytest.fixture
 def repo(tmp_path: Path) -> Repo:
-    made = Repo(tmp_path, tmp_path / "cache")
-    made.set_up()
-    return made
+    repo = Repo(tmp_path, tmp_path / "cache")
+    repo.set_up()
+    return repo
 
 
 def mistake(file: Path) -> str:
@@ -27,7 +27,7 @@ def mistake(file: Path) -> str:
 
 
 @pytest.mark.parametrize(
-    ("more", "told"),
+    ("more", "expected"),
     [
         (EDIT * 2, "7: edit app/settings.yaml: the text to replace occurs 0 times"),
         ("  - remove: app\n" + EDIT, "7: edit app/settings.yaml: there is no such file"),
@@ -49,8 +49,8 @@ def mistake(file: Path) -> str:
         ("  - outside: [helm-]", "6: helm- is not a tool"),
     ],
 )
-def test_a_mistake_is_told_with_its_line(repo: Repo, more: str, told: str) -> None:
-    assert mistake(repo.scenario("a", SCENARIO + more)).startswith(told)
+def test_mistake_is_reported_with_its_line(repo: Repo, more: str, expected: str) -> None:
+    assert mistake(repo.scenario("a", SCENARIO + more)).startswith(expected)
 
 
 def test_a_scenario_in_the_directory_of_another_tool_is_refused(repo: Repo) -> None:

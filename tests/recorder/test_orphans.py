@@ -30,7 +30,7 @@ FORMAT_1 = """\
         ("scenarios/versions.yaml", None),
     ],
 )
-def test_what_no_test_plays_is_an_orphan(tmp_path: Path, added: str, why: str | None) -> None:
+def test_unplayed_file_is_an_orphan(tmp_path: Path, added: str, why: str | None) -> None:
     repo = Repo(tmp_path, tmp_path)
     repo.set_up()
     repo.write(f"{KEPT}/recording.yaml", FORMAT_1)

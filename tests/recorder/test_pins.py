@@ -65,7 +65,7 @@ def test_a_new_recording_fails_once_a_step_changes(project, new):
     project.assert_outdated()
 
 
-def test_comments_quotes_and_shown_values_are_no_change(project):
+def test_comments_quotes_and_show_values_do_not_change_the_digest(project):
     before = project.scenario.digest
     edit(project.scenario_file, ARRANGED, '  # a comment\n  - {deploy: "arranged"}\n')
     edit(project.scenario_file, "description: ", "showValues: [spec.replicas]\ndescription: Now ")

@@ -54,8 +54,8 @@ class Stage:
     def player(self) -> Player:
         return Player(self.root, "octo-org/shop", self.open_runner, self.root, adapter_lookup=self.find)
 
-    def play(self, does: Action, **terms: object) -> list[StackResult]:
-        return self.player.play(ActionStep(does, does, recorded=True, **terms))  # type: ignore[arg-type]
+    def play(self, action: Action, **options: object) -> list[StackResult]:
+        return self.player.play(ActionStep(action, action, recorded=True, **options))  # type: ignore[arg-type]
 
 
 @pytest.fixture
@@ -66,7 +66,7 @@ def stage(tmp_path: Path) -> Stage:
     return Stage(tmp_path)
 
 
-def test_a_preview_is_asked_for_each_stack_in_turn(stage: Stage) -> None:
+def test_preview_runs_for_each_stack(stage: Stage) -> None:
     stage.adapter.previews = {"app": [UPDATE]}
     app, tools = stage.play("preview")
     assert (app["stack"], app["state"], app["changes"][0]["address"]) == ("app", "pending", UPDATE.address)
@@ -81,7 +81,7 @@ def test_a_step_may_be_for_one_stack(stage: Stage) -> None:
         stage.play("preview", stack="absent")
 
 
-def test_the_shape_of_what_would_be_deployed_is_seen(stage: Stage) -> None:
+def test_result_includes_the_plans_shape(stage: Stage) -> None:
     stage.adapter = Shaped()
     assert stage.play("preview", stack="app")[0]["shape"] == ["v1 ConfigMap - settings"]
 
@@ -93,14 +93,14 @@ def test_a_failed_preview_has_a_reason_and_no_shape(stage: Stage) -> None:
     assert "shape" not in app
 
 
-def test_drift_stands_beside_the_preview(stage: Stage) -> None:
+def test_drift_result_includes_the_drift(stage: Stage) -> None:
     stage.adapter.previews = {"app": [UPDATE]}
     stage.adapter.drifts = {"app": DriftFound((DRIFT,))}
     (app,) = stage.play("drift", stack="app")
     assert (app["driftChecked"], app["drift"][0]["address"]) == (True, DRIFT.address)
 
 
-def test_a_deploy_approves_what_it_sees_or_what_was_approved_before(stage: Stage) -> None:
+def test_deploy_approves_the_fresh_preview_or_the_given_hash(stage: Stage) -> None:
     stage.adapter.previews = {"app": [UPDATE]}
     (seen,) = stage.play("deploy", stack="app")
     (moved,) = stage.play("deploy", stack="app", hash="0123456789abcdef")
@@ -115,7 +115,7 @@ def test_a_deploy_may_repair_drift(stage: Stage) -> None:
     assert stage.play("deploy", stack="app", repair_drift=True)[0]["drift"]
 
 
-def test_the_version_is_asked_once_and_preparation_for_each(stage: Stage) -> None:
+def test_version_is_checked_once_and_each_stack_is_prepared(stage: Stage) -> None:
     stage.adapter.version = Reason("tool-too-old", "fake v1 is too old", names={"needed": "v2"})
     assert stage.play("check_version") == [
         {
@@ -132,7 +132,7 @@ def test_the_version_is_asked_once_and_preparation_for_each(stage: Stage) -> Non
     assert [each["reason"] and each["reason"]["text"] for each in stage.play("prepare")] == [None, "no chart."]
 
 
-def test_the_tools_own_diff_is_asked_or_says_why_not(stage: Stage) -> None:
+def test_diff_returns_its_result_or_a_reason(stage: Stage) -> None:
     stage.adapter.diffs = {"app": ToolDiff(differs=True), "tools": CONFLICT}
     app, tools = stage.play("diff")
     assert app == {"stack": "app", "differs": True}
@@ -141,12 +141,12 @@ def test_the_tools_own_diff_is_asked_or_says_why_not(stage: Stage) -> None:
     assert stage.play("diff", stack="app")[0]["reason"]["kind"] == "tool-missing"
 
 
-def test_each_way_in_which_a_step_fails_has_its_reason(stage: Stage) -> None:
-    def failure(does: Action, **terms: object) -> str | None:
-        return describe_failure(stage.play(does, stack="app", **terms)[0])
+def test_every_kind_of_failure_is_described(stage: Stage) -> None:
+    def failure(action: Action, **options: object) -> str | None:
+        return describe_failure(stage.play(action, stack="app", **options)[0])
 
     stage.adapter.previews = {"app": [UPDATE]}
-    assert [failure(does) for does in ("check_version", "prepare", "preview", "deploy")] == [None] * 4
+    assert [failure(action) for action in ("check_version", "prepare", "preview", "deploy")] == [None] * 4
     assert failure("deploy", hash="0123456789abcdef").startswith("it ended as moved. Nothing was deployed")
     assert describe_failure({"outcome": "refused", "notes": ["Another note.", "Why."]}) == "it ended as refused. Why."
     stage.adapter.drifts = stage.adapter.unprepared = {"app": CONFLICT}
@@ -157,7 +157,7 @@ def test_each_way_in_which_a_step_fails_has_its_reason(stage: Stage) -> None:
     assert failure("check_version") == CONFLICT.reason.text
 
 
-def test_a_bug_of_an_adapter_is_raised_and_no_row(stage: Stage) -> None:
+def test_adapter_exception_is_raised(stage: Stage) -> None:
     stage.adapter.previews = {"app": ZeroDivisionError("CANARY")}
     with pytest.raises(ZeroDivisionError):
         stage.play("preview")

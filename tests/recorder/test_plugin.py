@@ -77,14 +77,14 @@ def test_a_scenario_is_a_test_for_each_version(pytester: pytest.Pytester, repo: 
     result.stdout.fnmatch_lines([f"scenarios/kubectl/version.yaml::{version}" for version in (VERSION, OTHER)])
 
 
-def test_other_yaml_files_are_no_scenarios(pytester: pytest.Pytester, repo: Repo) -> None:
+def test_other_yaml_files_are_not_collected(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.write("scenarios/kubectl/deep/er.yaml", "a: 1")
     repo.write("charts/web/values.yaml", "a: 1")
     result = run(pytester, "--collect-only", "-q")
     assert result.parseoutcomes() == {"tests": 1, "test": 1} or "1 test collected" in result.stdout.str()
 
 
-def test_a_wrong_file_is_one_failing_test_and_is_told_before_anything_is_recorded(
+def test_invalid_file_is_one_failing_test_and_is_reported_before_recording(
     pytester: pytest.Pytester, repo: Repo
 ) -> None:
     repo.versions(VERSION, "v1.34.99")
@@ -144,7 +144,7 @@ def test_orphans_fail_a_whole_replay_and_no_other_run(pytester: pytest.Pytester,
     result.stdout.fnmatch_lines([f"  recordings/kubectl/{VERSION}/gone.yaml: there is no scenario kubectl/gone"])
 
 
-def test_a_misplaced_scenario_and_a_missing_snapshot_are_told_plainly(pytester: pytest.Pytester, repo: Repo) -> None:
+def test_misplaced_scenario_and_missing_snapshot_are_reported(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.write("scenarios/mine.yaml", "steps: [preview: recorded]")
     said = run(pytester, "--record-mode=once", outcome={"failed": 2}).stdout.str()
     assert "scenarios/mine.yaml: a scenario belongs in scenarios/<tool>/" in said
@@ -207,7 +207,7 @@ def test_mode_new_episodes_records_a_scenario_that_asks_for_something_new(
 @pytest.mark.parametrize("mode", ["all", "rewrite"])
 @pytest.mark.usefixtures("recorded")
 @pytest.mark.slow
-def test_modes_all_and_rewrite_record_anew_and_whole(pytester: pytest.Pytester, repo: Repo, mode: str) -> None:
+def test_modes_all_and_rewrite_record_everything_again(pytester: pytest.Pytester, repo: Repo, mode: str) -> None:
     manifest = repo.recording()
     manifest.write_text(manifest.read_text().replace("says its version", "said"))
     record(pytester, mode, passed=1)
@@ -257,7 +257,7 @@ def test_without_docker_a_new_recording_is_refused_in_a_sentence(
     result.stdout.no_fnmatch_line("*Traceback*")
 
 
-def test_what_a_cluster_or_a_service_lacks_is_told_before_any_take(
+def test_missing_prerequisite_is_reported_before_any_take(
     pytester: pytest.Pytester, repo: Repo, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     repo.scenario("x", PREVIEW)
@@ -276,7 +276,7 @@ def test_another_kind_of_cluster_is_a_usage_error(pytester: pytest.Pytester, rep
 
 @pytest.mark.usefixtures("recorded")
 @pytest.mark.slow
-def test_a_replay_reaches_no_network_also_when_nobody_asks_for_that(pytester: pytest.Pytester, repo: Repo) -> None:
+def test_replay_blocks_the_network_by_default(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.write("conftest.py", PEEK)
     for arguments in ([], ["--block-network"]):
         result = run(pytester, *arguments, outcome={"passed": 1})
@@ -310,9 +310,7 @@ def test_the_snapshot_is_what_sluiceway_shows_without_seconds(pytester: pytest.P
 
 
 @pytest.mark.usefixtures("recorded")
-def test_a_snapshot_that_no_longer_holds_fails_the_test_and_only_an_update_changes_it(
-    pytester: pytest.Pytester, repo: Repo
-) -> None:
+def test_outdated_snapshot_fails_until_it_is_updated(pytester: pytest.Pytester, repo: Repo) -> None:
     snapshot(repo).write_text("[]\n")
     run(pytester, outcome={"failed": 1})
     result = run(pytester, "--record-mode=rewrite", "--cluster=none", outcome={"failed": 1})
@@ -377,7 +375,7 @@ echo '{"clientVersion": {"gitVersion": "v1.34.0"}}'
 
 
 @pytest.mark.slow
-def test_two_versions_are_recorded_side_by_side(pytester: pytest.Pytester, repo: Repo) -> None:
+def test_two_versions_are_recorded_concurrently(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.versions(VERSION, OTHER)
     waiting = "while [ ! -e {other} ]; do read -t 0.1 x < /dev/zero || :; done"
     for version, other in ((VERSION, OTHER), (OTHER, VERSION)):
@@ -437,7 +435,7 @@ def test_replay_needs_no_tool_and_no_cluster(repo: Repo) -> None:
 @pytest.mark.parametrize(
     ("blocked", "package"), [("pytest_recording.plugin", "pytest-recording"), ("syrupy", "syrupy")]
 )
-def test_without_what_it_builds_on_the_plugin_says_what_to_install(
+def test_missing_plugin_is_reported_with_what_to_install(
     pytester: pytest.Pytester,
     repo: Repo,  # noqa: ARG001
     monkeypatch: pytest.MonkeyPatch,

@@ -145,7 +145,7 @@ def volatile_lines(texts: Iterable[str]) -> set[str]:
     return {LINE.match(lines, start)[0] for start in starts}
 
 
-def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played, tool: str) -> None:
+def test_recordings_contain_nothing_volatile(played, tool: str) -> None:
     here = [str(Path.home()), socket.gethostname(), str(HOME)]
     texts = {}
     constants = "\n".join(load_rules(tool).constants)
@@ -164,7 +164,7 @@ def test_nothing_in_a_recording_is_of_one_run_or_one_machine(played, tool: str) 
             assert not re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", text), places[0][:2]
 
 
-def test_no_canary_reaches_a_row_a_report_or_what_is_seen(played) -> None:
+def test_no_canary_reaches_a_row_a_report_or_a_result(played) -> None:
     for _, _, replayed in played:
         for name, text in [*surfaces(replayed.rows), ("seen", json.dumps(replayed.results))]:
             assert not CANARY.search(text), (replayed.recording.path, name)

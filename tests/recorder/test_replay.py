@@ -49,17 +49,17 @@ def load(repo: Repo) -> Scenario:
     return Scenario.load(repo.root / "scenarios/kubectl/a.yaml")
 
 
-def kept(repo: Repo) -> Recording:
+def load_recorded(repo: Repo) -> Recording:
     return store.load(load(repo), VERSION)
 
 
-def test_a_replay_shows_what_was_seen_and_starts_nothing(repo: Repo, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_replay_returns_results_and_starts_no_process(repo: Repo, monkeypatch: pytest.MonkeyPatch) -> None:
     def refuse(*_: object, **__: object) -> None:
         raise AssertionError("a process was started")
 
     monkeypatch.setattr(subprocess, "Popen", refuse)
     monkeypatch.setenv("PATH", "")
-    replayed = replay(load(repo), kept(repo))
+    replayed = replay(load(repo), load_recorded(repo))
     assert [seen[0]["state"] for seen in replayed.results.values()] == ["in-sync", "in-sync"]
     assert list(replayed.results) == ["preview", "after"]
     assert [row.stack for row in replayed.rows] == ["app", "app"]
@@ -73,12 +73,12 @@ def test_a_recording_that_is_missing_says_how_to_record(repo: Repo) -> None:
 
 
 def with_commands(repo: Repo, change) -> Recording:
-    made = kept(repo)
+    made = load_recorded(repo)
     first, after = made.steps
     return replace(made, steps=(replace(first, commands=tuple(change(first.commands))), after))
 
 
-def test_a_command_that_is_recorded_otherwise_fails_the_test(repo: Repo) -> None:
+def test_different_command_fails_the_replay(repo: Repo) -> None:
     def client_side(command):
         argv = tuple(word for word in command.invocation.argv if word != "--server-side")
         return replace(command, invocation=replace(command.invocation, argv=argv))
@@ -101,7 +101,7 @@ def test_a_command_that_is_left_over_fails_the_test(repo: Repo) -> None:
 def test_a_recording_of_another_scenario_is_refused(repo: Repo, old: str, new: str) -> None:
     repo.scenario("a", TEXT.replace(old, new))
     with pytest.raises(RecordingError, match=r"from a different version of a.yaml\n  record: "):
-        replay(load(repo), kept(repo))
+        replay(load(repo), load_recorded(repo))
 
 
 def test_a_recording_of_an_example_that_changed_is_refused(repo: Repo) -> None:
@@ -109,7 +109,7 @@ def test_a_recording_of_an_example_that_changed_is_refused(repo: Repo) -> None:
     with pytest.raises(
         RecordingError, match=r"step preview differ from those that a.yaml now produces from examples/small"
     ):
-        replay(load(repo), kept(repo))
+        replay(load(repo), load_recorded(repo))
 
 
 def test_an_edit_that_changed_is_noticed_too(repo: Repo) -> None:
@@ -117,9 +117,9 @@ def test_an_edit_that_changed_is_noticed_too(repo: Repo) -> None:
     with pytest.raises(
         RecordingError, match=r"step after differ from those that a.yaml now produces from examples/small"
     ):
-        replay(load(repo), kept(repo))
+        replay(load(repo), load_recorded(repo))
 
 
-def test_the_examples_readme_is_no_part_of_a_recording(repo: Repo) -> None:
+def test_examples_readme_is_not_recorded(repo: Repo) -> None:
     repo.write("examples/small/README.md", "Other words.\n")
-    replay(load(repo), kept(repo))
+    replay(load(repo), load_recorded(repo))

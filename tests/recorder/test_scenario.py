@@ -48,12 +48,12 @@ steps:
 
 @pytest.fixture
 def repo(tmp_path: Path) -> Repo:
-    made = Repo(tmp_path, tmp_path / "cache")
-    made.set_up()
-    return made
+    repo = Repo(tmp_path, tmp_path / "cache")
+    repo.set_up()
+    return repo
 
 
-def test_a_scenario_is_read_whole(repo: Repo) -> None:
+def test_every_key_and_step_is_parsed(repo: Repo) -> None:
     scenario = Scenario.load(repo.scenario("all", ALL))
     assert scenario == Scenario(
         file=repo.root / "scenarios/kubectl/all.yaml",
@@ -80,7 +80,7 @@ def test_a_scenario_is_read_whole(repo: Repo) -> None:
     )
 
 
-def test_a_scenario_knows_its_name_tool_home_and_what_is_recorded(repo: Repo) -> None:
+def test_scenario_properties(repo: Repo) -> None:
     scenario = Scenario.load(repo.scenario("all", ALL))
     assert (scenario.name, scenario.tool, scenario.home) == ("all", "kubectl", repo.root)
     assert [action_step.name for action_step in scenario.recorded_steps] == ["preview", "found", "preview-2", "deploy"]
@@ -98,7 +98,7 @@ def test_one_file_serves_two_tools(repo: Repo) -> None:
         assert (scenario.steps[0].argv, scenario.steps[1].meanwhile[0].argv) == ((tool, "a"), (tool, "b"))
 
 
-def test_what_is_not_said_has_a_default(repo: Repo) -> None:
+def test_omitted_keys_have_defaults(repo: Repo) -> None:
     scenario = Scenario.load(repo.root / "scenarios/kubectl/version.yaml")
     assert (scenario.namespaces, scenario.stacks) == (("shop",), ())
 
@@ -183,7 +183,7 @@ def written(**changed: str) -> str:
         (written(steps="\n- diff: recorded\n  may_fail: true"), 6, "may_fail is for arranged steps"),
     ],
 )
-def test_what_is_wrong_is_named_with_its_line(repo: Repo, text: str, line: int, problem: str) -> None:
+def test_invalid_scenario_is_reported_with_its_line(repo: Repo, text: str, line: int, problem: str) -> None:
     file = repo.scenario("wrong", text)
     with pytest.raises(ScenarioError) as error:
         Scenario.load(file)
@@ -191,22 +191,22 @@ def test_what_is_wrong_is_named_with_its_line(repo: Repo, text: str, line: int, 
 
 
 @pytest.mark.parametrize("count", [40, pytest.param(400, marks=pytest.mark.slow)])
-def test_whatever_is_mistyped_is_accepted_or_told_with_a_line(repo: Repo, count: int) -> None:
-    chance = random.Random(0)  # noqa: S311 # seeded
-    slips = [*"[]{}:-#&*!?|>'\"\t\n\r\0\xa0 ~=", "", "<<: ", "!!int ", "!!timestamp ", "x" * 300]
-    told = []
+def test_random_typo_is_accepted_or_reported_with_a_line(repo: Repo, count: int) -> None:
+    rng = random.Random(0)  # noqa: S311 # seeded
+    typos = [*"[]{}:-#&*!?|>'\"\t\n\r\0\xa0 ~=", "", "<<: ", "!!int ", "!!timestamp ", "x" * 300]
+    errors = []
     for _ in range(count):
-        at = chance.randrange(len(ALL))
-        file = repo.scenario("a", ALL[:at] + chance.choice(slips) + ALL[at + chance.randrange(4) :])
+        at = rng.randrange(len(ALL))
+        file = repo.scenario("a", ALL[:at] + rng.choice(typos) + ALL[at + rng.randrange(4) :])
         try:
             check_scenario(Scenario.load(file), ["v1.34.0"])
         except ScenarioError as error:
-            told.append(str(error))
-    assert 0 < len(told) < count
-    assert [text for text in told if not re.match(r".*/a\.yaml:\d+: ", text)] == []
+            errors.append(str(error))
+    assert 0 < len(errors) < count
+    assert [text for text in errors if not re.match(r".*/a\.yaml:\d+: ", text)] == []
 
 
-def test_an_empty_file_and_one_that_is_no_text_are_errors(repo: Repo) -> None:
+def test_empty_and_utf16_files_are_errors(repo: Repo) -> None:
     file = repo.scenario("empty", "")
     with pytest.raises(ScenarioError, match=r"empty.yaml:1: is empty"):
         Scenario.load(file)
@@ -215,7 +215,7 @@ def test_an_empty_file_and_one_that_is_no_text_are_errors(repo: Repo) -> None:
         Scenario.load(file)
 
 
-def test_a_step_says_how_the_job_runs_and_when_others_act(repo: Repo) -> None:
+def test_action_step_options_are_parsed(repo: Repo) -> None:
     step = (
         "{deploy: recorded, user: ann, parallel: true, wait: false, meanwhile: [{outside: [a], after: b, before: c}]}"
     )

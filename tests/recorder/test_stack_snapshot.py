@@ -29,7 +29,7 @@ def first_stack(name, home=ROOT):
     return next(iter(replay(scenario, store.load(scenario, VERSION)).snapshot.values()))[0]
 
 
-def test_values_are_shown_as_the_repo_says_unless_the_scenario_does(tmp_path):
+def test_scenario_can_override_the_repos_show_values(tmp_path):
     assert "~ spec.replicas: 2 → 3" in "\n".join(first_stack("named-lines").text)
 
     copy_scenarios(tmp_path, "named-lines")
@@ -41,7 +41,7 @@ def test_values_are_shown_as_the_repo_says_unless_the_scenario_does(tmp_path):
     assert "spec.replicas: '2' -> '3'" in stack.data["allValues"]["Deployment.apps/shop/web"]["values"]
 
 
-def test_the_log_and_the_diff_are_locked_as_they_are_masked():
+def test_snapshot_has_the_masked_log_and_diff():
     assert any("Invalid value: ***" in line for line in first_stack("immutable-field").data["log"])
     assert any("***" in line for line in first_stack("log-diff-changed-secret").data["diff"])
 
@@ -62,7 +62,7 @@ def test_rewording_changes_no_data(monkeypatch):
     assert before.text != after.text
 
 
-def test_the_data_tells_reasons_and_notes_apart():
+def test_data_distinguishes_reasons_and_notes():
     reason = Reason("tool-error", "It failed")
     variants = [
         split(reason, "Service/shop/web goes."),
@@ -139,7 +139,7 @@ def test_a_failure_names_step_and_stack_and_shows_whole_lines(pytester, monkeypa
 
 
 @pytest.mark.parametrize(("scenario", "step"), [("prune", "preview"), ("deploy", "deploy")])
-def test_a_missing_answer_shows_what_read_differently_before_it(pytester, monkeypatch, scenario, step):
+def test_missing_command_shows_the_earlier_differences(pytester, monkeypatch, scenario, step):
     copy_scenarios(pytester.path, scenario)
     change_previews(monkeypatch, renamed)
     run_another_command_in_deploys(monkeypatch)
@@ -149,7 +149,7 @@ def test_a_missing_answer_shows_what_read_differently_before_it(pytester, monkey
     printed.no_fnmatch_line("*sluiceway-recorder record*")
 
 
-def test_a_new_command_alone_is_told_with_the_command_that_records_it(pytester, monkeypatch):
+def test_new_command_alone_advises_recording_again(pytester, monkeypatch):
     copy_scenarios(pytester.path, "prune")
     run_another_command_in_deploys(monkeypatch)
     run(pytester, outcome={"failed": 1}).stdout.fnmatch_lines(["*(step deploy of *, stack app)", f"  {ADVICE}"])
@@ -163,7 +163,7 @@ def test_an_exception_names_step_and_stack(pytester, monkeypatch):
     printed.fnmatch_lines(["*ZeroDivisionError*", "*in stack app", "*in step preview of *prune.yaml"])
 
 
-def test_inputs_are_locked_on_request_and_masked(tmp_path):
+def test_show_inputs_adds_masked_inputs_to_the_snapshot(tmp_path):
     assert "inputs" not in first_stack("changed-secret").data
 
     copy_scenarios(tmp_path, "changed-secret")

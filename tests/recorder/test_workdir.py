@@ -33,7 +33,7 @@ def test_a_scenario_starts_from_a_copy_of_its_example_without_its_readme(tmp_pat
     assert read_files(root) == {"app/settings.yaml": MANIFEST.encode(), "sluiceway.yaml": CONFIG.encode()}
 
 
-def test_what_helm_built_in_an_example_is_not_part_of_it(tmp_path: Path) -> None:
+def test_helm_build_output_is_not_copied(tmp_path: Path) -> None:
     repo = Repo(tmp_path, tmp_path / "cache")
     for built in ("charts/worker/Chart.lock", "charts/worker/charts/queue-1.0.0.tgz"):
         repo.write(f"examples/small/{built}", "built")
@@ -47,7 +47,7 @@ def test_a_scenarios_stacks_replace_the_examples(tmp_path: Path) -> None:
     assert config == {"stacks": [{"path": "app", "tool": "kubectl", "options": {"prune": True}}]}
 
 
-def test_an_example_that_is_not_there_is_named(tmp_path: Path) -> None:
+def test_missing_example_is_reported(tmp_path: Path) -> None:
     with pytest.raises(ScenarioError, match=r"a.yaml:2: there is no example absent in .*examples"):
         started(tmp_path, SCENARIO.replace("small", "absent", 1))
 
@@ -64,7 +64,7 @@ def test_an_edit_whose_text_does_not_occur_once_is_refused(root: Path, old: str,
     assert (root / "app/a.txt").read_bytes() == b"one\r\ntwo\r\none more\n"
 
 
-def test_an_edit_of_a_file_that_is_not_there_is_refused(root: Path) -> None:
+def test_edit_of_a_missing_file_is_refused(root: Path) -> None:
     with pytest.raises(ScenarioError, match=r"edit app/b.txt: there is no such file"):
         workdir.apply_step(Edit("app/b.txt", "a", "b"), root)
 
@@ -83,7 +83,7 @@ def test_a_removal_takes_a_file_a_directory_or_a_link(root: Path) -> None:
     assert list(root.iterdir()) == []
 
 
-def test_a_removal_of_what_is_not_there_is_refused(root: Path) -> None:
+def test_removal_of_a_missing_file_is_refused(root: Path) -> None:
     with pytest.raises(ScenarioError, match=r"remove app/b.txt: there is no such file"):
         workdir.apply_step(Remove("app/b.txt"), root)
 
@@ -119,6 +119,6 @@ def test_pack_moves_a_directory_into_an_archive_without_times(root: Path) -> Non
         assert archive.extractfile(member).read() == b"one\r\ntwo\r\none more\n"
 
 
-def test_pack_refuses_what_is_no_directory(root: Path) -> None:
+def test_pack_refuses_a_file(root: Path) -> None:
     with pytest.raises(ScenarioError, match=r"pack app/a.txt: there is no such directory"):
         workdir.apply_step(Pack("app/a.txt", "app.tgz"), root)

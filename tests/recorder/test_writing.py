@@ -70,7 +70,7 @@ steps:
 """
 
 
-def test_a_file_holds_each_text_once_and_as_it_was_printed():
+def test_each_output_is_written_once_and_verbatim():
     assert dump(sample()) == WRITTEN
 
 
@@ -95,7 +95,7 @@ def test_one_changed_line_changes_that_line_and_the_digest(line):
     assert [each.split()[1][:3] for each in difflib.ndiff(old, new) if each[0] == "+"] == ["dig", "new"]
 
 
-def test_a_checkout_with_other_line_ends_is_no_edit():
+def test_other_line_endings_do_not_count_as_an_edit():
     recording = sample(b"a\r\n b\n")
     assert parse_recording(dump(recording).replace("\n", "\r\n").encode("utf-8-sig"), FILE) == recording
 
@@ -114,7 +114,7 @@ def test_a_checkout_with_other_line_ends_is_no_edit():
         ("format: 2", "format: 3", "has format 3, but this version of Sluiceway reads only formats 1 and 2"),
     ],
 )
-def test_an_edit_is_told_in_one_sentence(old, new, said):
+def test_edited_recording_is_reported_in_one_sentence(old, new, said):
     with pytest.raises(RecordingError, match=f"^update.yaml {said}.*$"):
         parse_recording(WRITTEN.replace(old, new).encode(), FILE)
 
@@ -130,6 +130,6 @@ ALIASES = "- &a0 [x]\n" + "".join(f"- &a{n + 1} [*a{n}, *a{n}]\n" for n in range
 
 
 @pytest.mark.parametrize("text", ["- " * 100_000, ALIASES], ids=["deep", "aliases"])
-def test_what_is_too_much_is_refused_before_it_is_built(text):
+def test_oversized_recording_is_refused_before_it_is_built(text):
     with pytest.raises(RecordingError, match="at most 256 MiB, 64 levels deep"):
         parse_recording(text.encode(), FILE)
