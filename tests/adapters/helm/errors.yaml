@@ -605,17 +605,17 @@ not-ours.update:
 pending.install:
   entry: operation-in-progress
   detail: release-pending
-  what: another deploy of the release webis running or was killed, so helm refuses the next one
+  what: another deploy of the release web is running or was killed, so helm refuses the next one
   names: {release: web, namespace: shop}
 pending.rollback:
   entry: operation-in-progress
   detail: release-pending
-  what: another deploy of the release webis running or was killed, so helm refuses the next one
+  what: another deploy of the release web is running or was killed, so helm refuses the next one
   names: {release: web, namespace: shop}
 pending.upgrade:
   entry: operation-in-progress
   detail: release-pending
-  what: another deploy of the release webis running or was killed, so helm refuses the next one
+  what: another deploy of the release web is running or was killed, so helm refuses the next one
   names: {release: web, namespace: shop}
 plugin.missing:
   kind: tool-missing
