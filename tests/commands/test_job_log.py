@@ -11,7 +11,7 @@ RECORDED = Path(__file__).parents[2] / "recordings" / "helm"
 
 def test_faulty_helm_is_warned_of_once(program: Program) -> None:
     ended = program("deploy", "charts/web", "--hash=0000000000000000", f"--replay={RECORDED}/v3.18.0/deploy")
-    assert (ended.err.count("takes the number 0"), "number 0" in ended.out) == (1, False)
+    assert (ended.err.count("treats the number 0"), "number 0" in ended.out) == (1, False)
 
 
 def test_job_log_is_explained_outside_of_github(program: Program) -> None:

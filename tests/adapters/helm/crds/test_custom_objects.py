@@ -16,8 +16,8 @@ from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from tests.adapters.helm.answering import returns_reason, world
-from tests.adapters.helm.made import Tree, hook, kept, manifest
 from tests.adapters.helm.kinds import custom, definition
+from tests.adapters.helm.made import Tree, hook, kept, manifest
 
 OLD, NEW = definition("size"), definition("size", "colour")
 UNSERVED = ClusterState(unserved=frozenset({ObjectRef("example.com/v1", "Widget", "shop", "gear")}))
