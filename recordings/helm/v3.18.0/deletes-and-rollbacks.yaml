@@ -4,7 +4,7 @@ description: What an upgrade deletes, or its rollback would take away, depends o
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:c33061b1a9c6f582356319765b7f8d15af0098c362561f07a3567967a320ec17
+digest: sha256:c6b396a78cd27391d65b0283037ee880cc8ffa60a25ee378fd7f5002cb262b9e
 scenario_digest: sha256:c7c081d83681c65d891f3a94935e9f66
 steps:
 - preview: preview
@@ -250,10 +250,6 @@ steps:
           {"name":["v1","Secret","shop","sh.helm.release.v1.applied-with-ignored-fields.v2"],"object":{}}
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version
   - run: "helm get all drops-its-namespace --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -292,10 +288,6 @@ steps:
           {"name":["v1","Secret","shop","sh.helm.release.v1.drops-its-namespace.v2"],"object":{}}
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version
   - run: "helm get all drops-objects --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -518,10 +510,6 @@ steps:
       metadata:
         name: drops-its-one-replica
       spec: {}
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version
   - run: "helm get all has-only-a-test --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -532,10 +520,6 @@ steps:
     in: <root>/cases
     env: {TMPDIR: <tmp>}
     stdout: *template-3
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version
   - run: "helm get all patched-with-ignored-fields --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -582,10 +566,6 @@ steps:
           {"name":["v1","Secret","shop","sh.helm.release.v1.patched-with-ignored-fields.v2"],"object":{}}
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version
   - run: "helm get all patched-with-shared-maps --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}

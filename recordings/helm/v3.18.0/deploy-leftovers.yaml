@@ -4,7 +4,7 @@ description: Each deploy fails, or ends otherwise than its row, in the way that 
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:edc99dfb842ea8b90fdcb1568e6a7e341b0c674f8783931b8d30a76c9955a37b
+digest: sha256:061bd37ab9c910e593c9907a1a15c5d78fdfb347f635cbb5f6987a7cd375cabf
 scenario_digest: sha256:19f63cbad7468f5a847664d7fd37f5a7
 steps:
 - deploy: deploy
@@ -620,10 +620,6 @@ steps:
           {"name":["v1","ConfigMap","shop","kube-root-ca.crt"],"object":{"apiVersion":"v1","data":{"ca.crt":"<certificate-1>"},"kind":"ConfigMap","metadata":{"annotations":{"kubernetes.io/description":"Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."},"creationTimestamp":"<time-step-0>","managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:ca.crt":{}},"f:metadata":{"f:annotations":{".":{},"f:kubernetes.io/description":{}}}},"manager":"kube-controller-manager","operation":"Update","time":"<time-step-0>"}],"name":"kube-root-ca.crt","namespace":"shop","uid":"<uid-3>"}}}
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all handed-over-hook --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -665,10 +661,6 @@ steps:
           {"name":["v1","Secret","shop","sh.helm.release.v1.handed-over-hook.v1"],"object":{"apiVersion":"v1","kind":"Secret","metadata":{"creationTimestamp":"<time-step-6>","labels":{"modifiedAt":"<time-step-6>","name":"handed-over-hook","owner":"helm","status":"deployed","version":"1"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:release":{}},"f:metadata":{"f:labels":{".":{},"f:modifiedAt":{},"f:name":{},"f:owner":{},"f:status":{},"f:version":{}}},"f:type":{}},"manager":"Helm","operation":"Update","time":"<time-step-6>"}],"name":"sh.helm.release.v1.handed-over-hook.v1","namespace":"shop","uid":"<uid-7>"},"type":"helm.sh/release.v1"}}
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all not-rolled-back --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -891,10 +883,6 @@ steps:
           {"name":["v1","ConfigMap","shop","kube-root-ca.crt"],"object":{"apiVersion":"v1","data":{"ca.crt":"<certificate-1>"},"kind":"ConfigMap","metadata":{"annotations":{"kubernetes.io/description":"Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."},"creationTimestamp":"<time-step-0>","managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:ca.crt":{}},"f:metadata":{"f:annotations":{".":{},"f:kubernetes.io/description":{}}}},"manager":"kube-controller-manager","operation":"Update","time":"<time-step-0>"}],"name":"kube-root-ca.crt","namespace":"shop","uid":"<uid-3>"}}}
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all rollback-fails --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -1087,10 +1075,6 @@ steps:
           list {"items":[{"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"annotations":{"meta.helm.sh/release-name":"rollback-fails","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-4>","generation":1,"labels":{"app.kubernetes.io/managed-by":"Helm"},"name":"database","namespace":"shop","uid":"<uid-16>"},"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain","whenScaled":"Retain"},"podManagementPolicy":"OrderedReady","replicas":0,"revisionHistoryLimit":10,"selector":{"matchLabels":{"app":"web"}},"serviceName":"","template":{"metadata":{"labels":{"app":"web"}},"spec":{"containers":[{"image":"web:1","imagePullPolicy":"IfNotPresent","name":"web","resources":{},"terminationMessagePath":"/dev/termination-log","terminationMessagePolicy":"File"}],"dnsPolicy":"ClusterFirst","restartPolicy":"Always","schedulerName":"default-scheduler","securityContext":{},"terminationGracePeriodSeconds":30}},"updateStrategy":{"rollingUpdate":{"partition":0},"type":"RollingUpdate"}},"status":{"availableReplicas":0,"collisionCount":0,"currentRevision":"database-656b6d6c54","observedGeneration":1,"replicas":0,"updateRevision":"database-656b6d6c54"}}]}
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all rolled-back --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -1300,10 +1284,6 @@ steps:
           {"name":["v1","ConfigMap","shop","kube-root-ca.crt"],"object":{"apiVersion":"v1","data":{"ca.crt":"<certificate-1>"},"kind":"ConfigMap","metadata":{"annotations":{"kubernetes.io/description":"Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."},"creationTimestamp":"<time-step-0>","managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:ca.crt":{}},"f:metadata":{"f:annotations":{".":{},"f:kubernetes.io/description":{}}}},"manager":"kube-controller-manager","operation":"Update","time":"<time-step-0>"}],"name":"kube-root-ca.crt","namespace":"shop","uid":"<uid-3>"}}}
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all uninstall-fails --namespace=fresh '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -1444,10 +1424,6 @@ steps:
         annotations:
           helm.sh/hook: pre-delete
         name: Refused
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all unknown-error --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -1552,10 +1528,6 @@ steps:
       metadata:
         name: read-only
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all unknown-field --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}

@@ -4,7 +4,7 @@ description: What an upgrade deletes, or its rollback would take away, depends o
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:c032a11eab383b3616d85b878f80982fd96aa76dbb93bdd355811499d0cdf3e7
+digest: sha256:3d14d27ffbb14584dcbb6770dbfca6805208f29e2a1edb28e556c166656d201f
 scenario_digest: sha256:c7c081d83681c65d891f3a94935e9f66
 steps:
 - preview: preview
@@ -256,10 +256,6 @@ steps:
 
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version
   - run: "helm get all drops-its-namespace --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -300,10 +296,6 @@ steps:
 
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version
   - run: "helm get all drops-objects --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -537,10 +529,6 @@ steps:
       metadata:
         name: drops-its-one-replica
       spec: {}
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version
   - run: "helm get all has-only-a-test --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -551,10 +539,6 @@ steps:
     in: <root>/cases
     env: {TMPDIR: <tmp>}
     stdout: *template-3
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version
   - run: "helm get all patched-with-ignored-fields --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -603,10 +587,6 @@ steps:
 
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version
   - run: "helm get all patched-with-shared-maps --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}

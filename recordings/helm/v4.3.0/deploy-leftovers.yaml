@@ -4,7 +4,7 @@ description: Each deploy fails, or ends otherwise than its row, in the way that 
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:247f72ffeb2bac9d94845d35a9cc0eb9afb5030c2b638a3a80bef4a53744dd52
+digest: sha256:2326c5f50d36e24099a97cf32c896f8accae9df004e3a88b44427b52ef821f16
 scenario_digest: sha256:19f63cbad7468f5a847664d7fd37f5a7
 steps:
 - deploy: deploy
@@ -646,10 +646,6 @@ steps:
 
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all handed-over-hook --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -774,10 +770,6 @@ steps:
 
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all not-rolled-back --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -1010,10 +1002,6 @@ steps:
 
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all rollback-fails --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -1216,10 +1204,6 @@ steps:
 
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all rolled-back --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -1436,10 +1420,6 @@ steps:
 
       MANIFEST:
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all uninstall-fails --namespace=fresh '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -1583,10 +1563,6 @@ steps:
           helm.sh/hook: pre-delete
         name: Refused
 
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all unknown-error --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
@@ -1681,10 +1657,6 @@ steps:
     env: {TMPDIR: <tmp>}
     stdout: *install-2
     stderr: *template-9
-  - run: helm version --short
-    in: <root>/cases
-    env: {TMPDIR: <tmp>}
-    stdout: *version-2
   - run: "helm get all unknown-field --namespace=shop '--template={{with .Release}}{{.Info.Status}} {{.Version}} {{block \"keys\" .Config}}{ {{range $key, $it := .}}? {{printf \"%+q\" $key}}: {{if eq (printf \"%.4T\" $it) \"map[\"}}{{template \"keys\" $it}}{{end}}, {{end}} }{{end}}\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{{end}}{{end}}\n'"
     in: <root>/cases
     env: {TMPDIR: <tmp>}
