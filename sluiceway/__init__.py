@@ -1,3 +1,3 @@
-"""Preview kubectl, Helm, OpenTofu, Terraform and Pulumi stacks, find drift, and deploy what was approved."""
+"""Preview, check for drift and deploy kubectl, Helm, OpenTofu, Terraform and Pulumi stacks."""
 
 __version__ = "0.1.0"

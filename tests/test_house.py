@@ -34,7 +34,7 @@ ROOMS = {
 PYPROJECT: dict[str, Any] = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))
 LOCK = (ROOT / "requirements-dev.lock").read_text(encoding="utf-8")
 WORKFLOWS = sorted((ROOT / ".github" / "workflows").glob("*.yml"))
-LONGEST = 550
+LONGEST = 500
 
 # Written in pieces: this file is one of those that are searched.
 HOMES = re.compile("/(?<![\\w.>]/)" + r"(?:root|Users|work/(?:main|shared|\.library)|tmp/(?:w|bash_jobs[^/]*))/")

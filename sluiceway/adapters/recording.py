@@ -78,5 +78,5 @@ class HasRecordingRules(Protocol):
     """An adapter with its own recording rules. Others get those of kubectl and Helm."""
 
     def recording_rules(self) -> RecordingRules:
-        """Return the rules. Import them inside this method, so that only the recorder loads them."""
+        """Return the rules. Import them in this method, so that only the recorder loads them."""
         ...
