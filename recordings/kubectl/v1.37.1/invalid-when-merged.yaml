@@ -4,7 +4,7 @@ description: 'The manifest of each stack is refused once it is merged with what 
 repository: octo-org/shop
 cluster: local
 versions: {kubectl: v1.37.1, server: v1.37.2}
-digest: sha256:ef64f33c86708489d5496283fd0a3104b1a0b114a26b21d774b40d607c124d8c
+digest: sha256:ff632ca36dfdb7448d17cde1e7a814a24ff8cc02cb8cb13c0a3b8c5f4ec54187
 scenario_digest: sha256:b968dafcd5bee3193ae4f68e35f1920e
 steps:
 - drift: drift
@@ -4153,8 +4153,7 @@ steps:
       -            f:name: {}
       -    manager: kubectl-patch
       -    operation: Update
-      -    time: "<time-step-28>"
-      +    time: "<time-step-28>"
+           time: "<time-step-28>"
          name: client-side-own-manager
          namespace: shop
          resourceVersion: "<resource-version-15>"
