@@ -232,3 +232,21 @@ def test_a_chart_that_renders_otherwise_at_an_install(shop: HelmRepo) -> None:
     assert shop.live("ConfigMap", "c")["data"]["at"] == "upgrade"
     assert shop.live("ConfigMap", "c")["data"]["there"] == "yes"
     shop.assert_in_sync()
+
+
+def test_a_chart_may_not_drop_the_last_owner_of_an_object_that_stays(shop: HelmRepo) -> None:
+    shop.only()
+    shop.chart(config_map("owner"), config_map("owned"))
+    shop.put_out()
+    uid = shop.live("ConfigMap", "owner")["metadata"]["uid"]
+    references = [{"apiVersion": "v1", "kind": "ConfigMap", "name": "owner", "uid": uid}]
+    shop.server.patch("v1", "ConfigMap", shop.namespace, "owned", {"metadata": {"ownerReferences": references}})
+    shop.chart(config_map("owned"))
+
+    refused = shop.preview()
+
+    assert (refused.code, refused.row["reason"]["kind"]) == (1, "preparation-failed")
+    assert refused.row["reason"]["names"] == {"objects": f"ConfigMap/{shop.namespace}/owner"}
+    shop.by_hand("annotate", "configmap/owner", "helm.sh/resource-policy=keep")
+    shop.put_out()
+    assert shop.config_maps() == {"owner", "owned"}

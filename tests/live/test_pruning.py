@@ -190,6 +190,44 @@ def test_what_an_object_of_the_manifests_belongs_to_is_kept(repo: Repo) -> None:
     assert repo.config_maps() == {"k", "shared"}
 
 
+def test_owners_are_kept_that_an_object_needs_after_the_apply_or_through_a_kept_one(repo: Repo) -> None:
+    owners = ["of-loses", "of-gains", "of-new", "of-migrated", "of-middle", "of-marked", "middle"]
+    deployed(repo, *(config_map(name) for name in [*owners, "k", "unneeded"]))
+
+    def owned(name: str, *owner_names: str, **metadata: object) -> object:
+        uids = {owner: repo.live("ConfigMap", owner)["metadata"]["uid"] for owner in owner_names}
+        references = [{"apiVersion": "v1", "kind": "ConfigMap", "name": owner, "uid": uids[owner]} for owner in uids]
+        return config_map(name, ownerReferences=references, **metadata)
+
+    repo.by_hand("apply", "-f", "-", content=documents(owned("migrated", "of-migrated", "k")))
+    holds_now(
+        repo,
+        *(config_map(name) for name in [*owners[:-1], "k", "unneeded", "gains"]),
+        owned("loses", "of-loses", "k"),
+        owned("middle", "of-middle"),
+        owned("end", "middle"),
+        owned("marked", "of-marked", annotations={"sluiceway.dev/prune": "disabled"}),
+    )
+    repo.put_out()
+    holds_now(
+        repo,
+        config_map("k"),
+        owned("loses", "of-loses"),
+        owned("gains", "of-gains"),
+        owned("new", "of-new"),
+        owned("migrated", "of-migrated"),
+        owned("end", "middle"),
+    )
+
+    preview = repo.preview()
+
+    deletes = [address for address, change in preview.changes.items() if change == "delete"]
+    assert deletes == [f"ConfigMap/{repo.namespace}/unneeded"]
+    assert repo.deploy(preview.row["hash"]).row["outcome"] == "deployed"
+    assert len(repo.live("ConfigMap", "migrated")["metadata"]["ownerReferences"]) == 1
+    assert repo.config_maps() == {*owners, "k", "loses", "gains", "new", "migrated", "end", "marked"}
+
+
 def test_a_namespace_written_or_left_out_is_the_same_object(repo: Repo) -> None:
     deployed(repo, config_map("c"), config_map("d"))
     uid = repo.live("ConfigMap", "c")["metadata"]["uid"]

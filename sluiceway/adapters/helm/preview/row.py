@@ -14,6 +14,7 @@ from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
 from sluiceway.adapters.helm.destination import destination_notes
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast_deploy
 from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.adapters.helm.preview.dependents import check_dependents
 from sluiceway.adapters.helm.preview.notes import deploy_notes, row_notes
 from sluiceway.adapters.helm.preview.other_stacks import check_deletes
 from sluiceway.adapters.helm.preview.plan import HelmPlan
@@ -121,6 +122,7 @@ def _check_deploy_can_succeed(
     )
     custom_kinds.check()
     check_release_size(client)
+    check_dependents(readings.diffs, readings.live)
 
 
 def _add_cluster_effects(

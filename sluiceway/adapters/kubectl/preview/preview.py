@@ -8,7 +8,7 @@ from functools import partial
 
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.kubectl.client_side.removals import find_removals
+from sluiceway.adapters.kubectl.client_side.removals import Removals, find_removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import read_fallback_key
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pairing, pair_manifests
@@ -63,7 +63,7 @@ def _preview_set(saved: SavedSet, *, keep: bool) -> Preview:
     # List the creates and updates, and then the deletes.
     removals = find_removals(dry_run.kubectl, pairing)
     changes = list_changes(kubectl, readings, removals)
-    saved = _with_final_deletes(saved, pairing, has_changes=bool(changes))
+    saved = _with_final_deletes(saved, pairing, removals, has_changes=bool(changes))
     changes += map(delete_change, saved.deletes)
     _check_unique_addresses(readings, changes)
 
@@ -113,10 +113,14 @@ def _find_default_namespace(saved: SavedSet, readings: ClusterReadings) -> str |
     return saved.pruning.inventory.namespace
 
 
-def _with_final_deletes(saved: SavedSet, pairing: Pairing, *, has_changes: bool) -> SavedSet:
+def _with_final_deletes(
+    saved: SavedSet, pairing: Pairing, removals: Removals, *, has_changes: bool
+) -> SavedSet:
     if saved.pruning is None:
         return saved
-    pruning = finalise_deletes(saved.kubectl, saved.pruning, pairing, has_changes=has_changes)
+    pruning = finalise_deletes(
+        saved.kubectl, saved.pruning, pairing, removals, has_changes=has_changes
+    )
     if pruning.deletes:
         check_object_names(saved.kubectl, pairing.readings)
     return replace(saved, pruning=pruning)

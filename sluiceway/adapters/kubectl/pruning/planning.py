@@ -8,11 +8,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from sluiceway.adapters.errors import StepFailed
+from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.readings import Pairing
 from sluiceway.adapters.kubectl.manifests.manifest import RefusedManifest
 from sluiceway.adapters.kubectl.pruning import generated
 from sluiceway.adapters.kubectl.pruning.candidates import read_candidates
+from sluiceway.adapters.kubectl.pruning.dependents import exclude_needed_owners
 from sluiceway.adapters.kubectl.pruning.in_use import warn_of_references
 from sluiceway.adapters.kubectl.pruning.inventory import (
     Inventory,
@@ -48,6 +50,8 @@ class Pruning:
     notes: tuple[str, ...] = ()
     is_inventory_incomplete: bool = False
     """Whether the inventory lacks the user's metadata, or an object, which it could never prune."""
+    candidates: tuple[Candidate, ...] = ()
+    """All objects that left the manifests and still exist, including those that are kept."""
 
     @property
     def may_delete(self) -> bool:
@@ -87,11 +91,12 @@ def plan_pruning(kubectl: Kubectl) -> Pruning:
         generated=tuple(item for item in deletes if item.address in generated_addresses),
         notes=tuple(notes),
         is_inventory_incomplete=_is_incomplete(kubectl, inventory),
+        candidates=search.candidates,
     )
 
 
 def finalise_deletes(
-    kubectl: Kubectl, pruning: Pruning, pairing: Pairing, *, has_changes: bool
+    kubectl: Kubectl, pruning: Pruning, pairing: Pairing, removals: Removals, *, has_changes: bool
 ) -> Pruning:
     """Return ``pruning`` with exactly the deletes that the row shows."""
     notes = list(pruning.notes)
@@ -99,7 +104,9 @@ def finalise_deletes(
         notes += abandoned_inventory_notes(kubectl, pruning.inventory, pairing.live)
         return replace(pruning, notes=tuple(notes))
 
-    due, generated_notes = _select_due_generated(kubectl, pruning, pairing, has_changes=has_changes)
+    due, generated_notes = _select_due_generated(
+        kubectl, pruning, pairing, removals, has_changes=has_changes
+    )
     notes += generated_notes
     if due:
         others = find_other_uses(kubectl, pruning.inventory, due)
@@ -107,7 +114,9 @@ def finalise_deletes(
         due = verdicts.deletes
         notes += [*others.notes, *verdicts.notes]
 
-    deletes, kept_notes = _exclude_objects_of_set([*pruning.deletes, *due], pairing)
+    deletes, kept_notes = exclude_needed_owners(
+        [*pruning.deletes, *due], pruning.candidates, pairing, removals
+    )
     notes += kept_notes
 
     # The generated objects were already checked against the pods themselves.
@@ -125,43 +134,14 @@ def _judge(
 
 
 def _select_due_generated(
-    kubectl: Kubectl, pruning: Pruning, pairing: Pairing, *, has_changes: bool
+    kubectl: Kubectl, pruning: Pruning, pairing: Pairing, removals: Removals, *, has_changes: bool
 ) -> generated.Selection:
     if kubectl.target.wait:
         return generated.select_due_after_wait(kubectl, pruning.generated, pairing, pruning.deletes)
 
-    other_deletes, _ = _exclude_objects_of_set(pruning.deletes, pairing)
+    other_deletes, _ = exclude_needed_owners(pruning.deletes, pruning.candidates, pairing, removals)
     has_other_work = has_changes or bool(other_deletes) or not kubectl.manifests
     return generated.select_due(kubectl, pruning.generated, pairing, has_other_work=has_other_work)
-
-
-def _exclude_objects_of_set(
-    deletes: Sequence[Candidate], pairing: Pairing
-) -> tuple[list[Candidate], list[str]]:
-    """Drop the deletes that would remove an object of the set. Returns the others, and notes."""
-    # Two API groups can serve the same object, so only the uid identifies it.
-    set_uids = {live.uid for live in pairing.live}
-    deletes = [candidate for candidate in deletes if candidate.live.uid not in set_uids]
-    if not deletes:
-        return [], []
-
-    # The cluster deletes an object together with the last owner in its ownerReferences.
-    deleted_uids = {candidate.live.uid for candidate in deletes}
-    dependents_by_owner_uid: dict[str, str] = {}
-    for live in pairing.live:
-        if live.owner_uids <= deleted_uids:
-            dependents_by_owner_uid |= dict.fromkeys(live.owner_uids, live.address)
-
-    safe_deletes, notes = [], []
-    for candidate in deletes:
-        if dependent := dependents_by_owner_uid.get(candidate.live.uid):
-            notes.append(
-                f"{candidate.address} is no longer in the manifests and is kept: {dependent} "
-                "belongs to it, and the cluster would delete that too"
-            )
-        else:
-            safe_deletes.append(candidate)
-    return safe_deletes, notes
 
 
 # The new inventory
