@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.kubectl.pruning.inventory import Inventory
+from sluiceway.adapters.kubectl.pruning import releases
+from sluiceway.adapters.kubectl.pruning.inventory import Inventory, format_listing
 from sluiceway.adapters.kubectl.pruning.other_stacks import find_other_uses
 from sluiceway.adapters.kubectl.pruning.releases import find_release_uses
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
@@ -47,6 +48,20 @@ def revision(*trees: Any, packed: bytes | None = None) -> Outcome:
 def test_the_stored_release_decides_if_helm_wrote_the_annotations(stored: Outcome, owners: list[str]) -> None:
     uses = find_release_uses(kubectl_for(workplace(Answers([stored]))), [marked(), marked(name="b"), live(name="c")])
     assert [use.user for use in uses if use.ref.name in ("a", "c")] == owners
+
+
+def test_a_release_that_unpacks_past_the_limit_counts_as_unreadable(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(releases, "_MAX_RELEASE_BYTES", 20)
+    (use,) = find_release_uses(kubectl_for(workplace(Answers([revision(live().tree)]))), [marked()])
+    assert use.user == UNSURE
+
+
+@pytest.mark.parametrize(("kind", "users"), [("ConfigMap", ["the inventory other"]), ("Secret", [])])
+def test_only_a_config_map_is_another_inventory(kind: str, users: list[str]) -> None:
+    other = live(kind, "other", data={"objects": format_listing([manifest()])})
+    kubectl = kubectl_for(workplace(Answers([printed(other.tree)])))
+    uses = find_other_uses(kubectl, Inventory("own"), [Candidate(manifest(), live())]).uses
+    assert [use.user for use in uses] == users
 
 
 def test_what_was_handed_over_is_kept_before_the_release_is_deployed() -> None:

@@ -101,6 +101,10 @@ def test_what_takes_more_with_it_goes_with_a_warning(found: LiveObject, warning:
     assert warning in " ".join(judged.notes)
 
 
+def test_an_object_that_is_only_named_like_the_inventorys_namespace_is_deleted() -> None:
+    assert why(ours(name="home")) == ""
+
+
 # what is kept
 
 
