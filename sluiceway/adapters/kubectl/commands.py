@@ -96,7 +96,10 @@ class Commands:
         return replace(self._command("kustomize", "."), cut_all=_KUSTOMIZE_QUOTE_PREFIXES)
 
     def print_names(self) -> Command:
-        """Print the name of each object in the set. The annotation ``none`` is only a pretext."""
+        """Print the name of each object in the set.
+
+        ``annotate --local`` needs an edit to make, so it removes the annotation ``none``.
+        """
         flags = (*self.target.context_flags(), "--output=name")
         return self._command("annotate", "--local", *flags, *self._file_flags(self.file), "none-")
 

@@ -1,8 +1,8 @@
-# Why kubectl failed, by what it wrote to stderr. ../known_errors.py explains the format.
+# The errors of kubectl that Sluiceway explains. ../known_errors.py explains the format.
 # This file extends ../kubernetes/errors/cluster.yaml.
 
 parts:
-  # Before what does not fit the schema of an object.
+  # The start of an error about a value that does not fit the object's schema.
   refused:
     - '<server>failed to (?:create typed patch|convert new) object \((?:<name>)?/(?P<object><name>); [^,\n]{1,200}, '
     - 'Kind=(?P<kind><name>)\)'
@@ -12,7 +12,7 @@ parts:
     - '"(?:(?P<object><name>)|<odd name>)" is invalid'
   refuses: '(?:The |<server>)'
   denies: '(?:<server>|error: |The request is invalid: |<sentence>)?'
-  # A webhook may give any words as the reason of its status.
+  # A webhook can put any text into the reason of its status, which appears in the parentheses.
   sentence: 'Error from server \((?s:.){1,9000}?\): (?:error when [a-z]+ <quoted>: )?(?=admission webhook ")'
   unmapped:
     - '(?:error: )?(?:unable to recognize <quoted>: |'
@@ -23,7 +23,7 @@ parts:
   server: 'Error from server(?: \([A-Za-z]{1,40}\))?: (?:error when [a-z ]{1,40} "[^"\n]{1,400}": )?'
   validating: 'error validating <quoted>: error validating data: failed to download openapi: '
   end: '(?=$|\]$|, )'
-  # Before an error in a base, kustomize lists the bases through which it came there.
+  # Before an error in a base, kustomize lists the chain of bases that led to it.
   kustomize: 'error: (?:accumulating [^\n`]{0,2000}?)?'
   named file:
     - '<kustomize>(?:accumulating resources from ''|loading KV pairs: [a-z ]{1,40}: \[|'
@@ -39,7 +39,7 @@ errors:
     what: another field manager ({managers}) owns {fields}that the manifests set
     next: "Preview again: the row names the current owners."
 
-  # kubectl remembers for hours what the cluster served.
+  # kubectl caches the cluster's API versions for hours, so it may request one that is gone.
   - id: version-not-served
     pattern:
       - '<server>the server could not find the requested resource '
@@ -87,7 +87,7 @@ errors:
     what: a kustomization names {file}, a directory that has none
     next: Give it a kustomization.yaml, or name its files one by one.
 
-  # The file is not named: a name with `=` may be a literal in the wrong place.
+  # The file name is not captured. If it contains `=`, it may be a misplaced secret literal.
   - id: generator-file-missing
     pattern: '<kustomize>loading KV pairs: [a-z ]{1,40}: \[[^\n]{1,1000}\]: evalsymlink failure on '
     what: a generator of the kustomization names a file that is not there
@@ -136,7 +136,7 @@ errors:
 
   # --- kubectl diff, apply and get
 
-  # Not for a Secret, whose keys are not shown.
+  # This entry excludes Secrets, because their keys must not be shown.
   - id: wrong-type-of-field
     pattern:
       - '<refused>(?<!Kind=Secret\)): (?:errors:\n  )?\.(?P<field>(?:[A-Za-z0-9_./-]|<keys>){1,300}): '

@@ -53,7 +53,7 @@ class Removals:
     trees: dict[str, tuple[Any, Any]] = field(default_factory=dict, repr=False)
     """Each object before and after the deploy."""
     secret_paths: dict[str, list[Path]] = field(default_factory=dict, repr=False)
-    """What a Secret loses. Its diff has masked values, so ``trees`` can't replace that diff."""
+    """The paths that each Secret loses. Its diff has masked values, so ``trees`` can't replace that diff."""
     notes: list[str] = field(default_factory=list)
 
     def before_and_after(self, live: LiveObject, diff: DryRunDiff | None) -> tuple[Any, Any]:
@@ -89,7 +89,11 @@ def find_removals(kubectl: Kubectl, pairing: Pairing) -> Removals:
         _skip_unchanged_defaults(migration, diffs.get(migration.live.address))
         for migration in migrations
     ]
-    to_probe = {item.live.address: item.manifest for item in migrations if item.defaultable_paths}
+    to_probe = {
+        migration.live.address: migration.manifest
+        for migration in migrations
+        if migration.defaultable_paths
+    }
     probes = probe_defaults(kubectl, to_probe)
 
     for migration in migrations:
@@ -144,7 +148,8 @@ def _find_migrations(pairs: Sequence[Pair], manager: str, notes: list[str]) -> l
 
 def _check_immutable_fields(migrations: Sequence[Migration]) -> None:
     """Refuse to release an immutable field. The deploy would fail, and so would later previews."""
-    addresses = join_names([item.live.address for item in migrations if _loses_immutable(item)])
+    affected = filter(_loses_immutable_field, migrations)
+    addresses = join_names([migration.live.address for migration in affected])
     if not addresses:
         return
     reason = Reason(
@@ -159,14 +164,14 @@ def _check_immutable_fields(migrations: Sequence[Migration]) -> None:
     raise StepFailed(reason)
 
 
-def _loses_immutable(migration: Migration) -> bool:
+def _loses_immutable_field(migration: Migration) -> bool:
     if (migration.live.group, migration.live.kind) not in _KINDS_WITH_IMMUTABLE_SPEC:
         return False
     return any(path[0] == "spec" for path in _find_added_by_others(migration))
 
 
 def _skip_unchanged_defaults(migration: Migration, diff: DryRunDiff | None) -> Migration:
-    """Save a probe if the object releases only defaults that the server will fill in again."""
+    """Avoid a probe if the object releases only defaults that the server will fill in again."""
     live = migration.live
     # Any other manager may own a value that someone set, and that the annotation lacks.
     if migration.managers != {"kubectl-client-side-apply"}:
@@ -227,7 +232,10 @@ def _may_lose_values(migration: Migration, merged: Any) -> bool:
 
 
 def _find_added_by_others(migration: Migration) -> set[Path]:
-    """Return what an object without managed fields releases, if never applied and no default."""
+    """Return the paths that others added to an object without managed fields.
+
+    These are the released paths that are neither in the last-applied annotation nor defaults.
+    """
     if all(entry.manager != BEFORE_FIRST_APPLY for entry in managed_entries(migration.live)):
         return set()
     never_applied = migration.released_paths - find_last_applied_paths(migration)

@@ -91,7 +91,7 @@ def _removes_fields_of_others(live: LiveObject, merged: LiveObject) -> bool:
 
 
 def _adopt_entry(live: LiveObject, manager: str) -> list[Tree] | None:
-    """Return the managed fields with the client-side entry renamed, or None if that won't do."""
+    """Return the managed fields with the client-side entry renamed, or None if it can't be."""
     entries = managed_entries(live)
     client_side = [entry for entry in entries if is_client_side(entry) and is_deploy_command(entry)]
     if len(client_side) != 1 or client_side[0].api_version != live.api_version:

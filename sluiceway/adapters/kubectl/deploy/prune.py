@@ -20,15 +20,19 @@ from sluiceway.model.results import Deployed
 
 
 def prune(kubectl: Kubectl, plan: KubectlPlan, applied: tuple[str, ...]) -> Deployed:
-    """Delete the plan's deletes. The result's ``done`` continues ``applied``."""
+    """Delete the objects that the row named. The result's ``done`` starts with ``applied``."""
     pruning = plan.saved.pruning
     if pruning is None or not pruning.deletes:
         return Deployed(applied)
 
     with report_nothing_deleted(applied):
-        kept = _find_generated_to_keep(kubectl, plan, pruning)
-        kept_notes = tuple(kept.values())
-        deletes = tuple(candidate for candidate in pruning.deletes if candidate.address not in kept)
+        notes_by_kept_address = _find_generated_to_keep(kubectl, plan, pruning)
+        kept_notes = tuple(notes_by_kept_address.values())
+        deletes = tuple(
+            candidate
+            for candidate in pruning.deletes
+            if candidate.address not in notes_by_kept_address
+        )
         if not deletes:
             return Deployed(applied, kept_notes)
 
@@ -36,7 +40,7 @@ def prune(kubectl: Kubectl, plan: KubectlPlan, applied: tuple[str, ...]) -> Depl
         current_objects = recheck_deletes(kubectl, pruning)
         _check_prune_file(kubectl, plan)
 
-    if kept:
+    if kept_notes:
         kubectl.files.write(PRUNE_FILE, format_delete_file(candidate.live for candidate in deletes))
     with amend_failure(lambda failure: replace(failure, notes=kept_notes + failure.notes)):
         result = delete_objects(kubectl, pruning, current_objects, applied)

@@ -18,9 +18,11 @@ from sluiceway.model.results import Failure
 
 
 def read_back(kubectl: Kubectl, plan: KubectlPlan, applied: tuple[str, ...]) -> list[str]:
-    """Raise if an object on the row is gone or being deleted. Returns a note if that is unknown."""
+    """Raise if an object on the row is gone or being deleted. Returns a note if the read fails."""
     changed_pairs = [
-        pair for pair in plan.pairs if pair.address in plan.changed_keys and _should_last(pair)
+        pair
+        for pair in plan.pairs
+        if pair.address in plan.changed_keys and _is_expected_to_exist(pair)
     ]
     manifests = [pair.manifest for pair in changed_pairs]
     if not manifests or _are_all_present(kubectl, manifests):
@@ -42,7 +44,7 @@ def read_back(kubectl: Kubectl, plan: KubectlPlan, applied: tuple[str, ...]) -> 
     return []
 
 
-def _should_last(pair: Pair) -> bool:
+def _is_expected_to_exist(pair: Pair) -> bool:
     """Exempt a Job with a time to live, and an object that the row showed as being deleted."""
     if pair.live and pair.live.deletion_time:
         return False

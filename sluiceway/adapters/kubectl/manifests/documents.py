@@ -104,7 +104,7 @@ def split_documents(file: str, text: str) -> Iterator[Document]:
 
 
 def split_chunks(text: str) -> list[str]:
-    """Cut a text before each line that starts with ``---``.
+    """Cut a string before each line that starts with ``---``.
 
     The first chunk is whatever precedes the first such line, and may be empty. Every other chunk
     ends with LF.

@@ -19,7 +19,10 @@ _ALLOW_EMPTY_HINT = "or set `allowEmpty: true` if the stack is meant to be empty
 
 def find_kustomization(directory: Path) -> str | None:
     """Return the file name of the directory's kustomization, or None if it has none."""
-    return next((name for name in _KUSTOMIZATION_NAMES if (directory / name).is_file()), None)
+    for name in _KUSTOMIZATION_NAMES:
+        if (directory / name).is_file():
+            return name
+    return None
 
 
 def list_manifest_files(path: Path, root: Path, *, recursive: bool) -> list[Path]:
@@ -40,6 +43,7 @@ def list_manifest_names(directory: Path, root: Path, *, recursive: bool) -> list
             for entry in entries
             if entry.name.endswith(_MANIFEST_EXTENSIONS) and not entry.is_dir(follow_symlinks=False)
         ]
+    # Sluiceway's own configuration is not a manifest.
     if directory.resolve() == root.resolve():
         names = [name for name in names if name not in _CONFIG_NAMES]
     return sort_by_code_unit(names)
@@ -115,9 +119,8 @@ def check_file_stack(stack: Stack, root: Path) -> list[FileProblem]:
 def _check_nested_kustomizations(stack: Stack, directory: Path) -> list[FileProblem]:
     kustomizations = []
     for parent, _, file_names in os.walk(directory):
-        for name in file_names:
-            if name in _KUSTOMIZATION_NAMES:
-                kustomizations.append(os.path.relpath(Path(parent, name), directory))  # noqa: PERF401
+        paths = [Path(parent, name) for name in file_names if name in _KUSTOMIZATION_NAMES]
+        kustomizations += [os.path.relpath(path, directory) for path in paths]
 
     problems = []
     for name in sort_by_code_unit(kustomizations):
@@ -139,8 +142,9 @@ def _check_manifest_files(stack: Stack, root: Path, target: KubectlTarget) -> li
         )
         return [FileProblem("path", f"{problem}: add one, {_ALLOW_EMPTY_HINT}")]
 
-    return [
-        FileProblem("path", f"{stack.path}/{name} {file_problem}")
-        for name in names
-        if (file_problem := find_file_problem(directory / name, root))
-    ]
+    problems = []
+    for name in names:
+        file_problem = find_file_problem(directory / name, root)
+        if file_problem:
+            problems.append(FileProblem("path", f"{stack.path}/{name} {file_problem}"))
+    return problems

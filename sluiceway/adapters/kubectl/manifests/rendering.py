@@ -207,7 +207,7 @@ class _SetBuilder:
 
 
 def _check_for_ciphertext(workplace: Workplace, rendered: Rendered) -> Reason | None:
-    """Return the refusal of a set with SOPS ciphertext. Raise it if even the names are unusable."""
+    """Return why a set with SOPS ciphertext is refused. Raise if its names are unusable too."""
     refusal = next(find_encrypted_manifests(rendered.manifests, rendered.content.decode()), None)
     if refusal is None:
         return None

@@ -71,13 +71,15 @@ def analyse_ownership(
     for pair in pairing.pairs:
         if pair.live and pair.address in changed_addresses:
             is_new_to_stack = pair.address not in deployed_addresses
+            takes_over = is_new_to_stack and is_takeover(
+                pair.manifest.tree, pair.live, target.manager
+            )
             claims[pair.address] = find_claims(
                 pair.live,
                 removals.before_and_after(pair.live, pair.diff),
                 diff=pair.diff,
                 manager=target.manager,
-                is_takeover=is_new_to_stack
-                and is_takeover(pair.manifest.tree, pair.live, target.manager),
+                is_takeover=takes_over,
             )
 
     deleted = find_deleted_drift(inventory_refs, pairing.created, pairing.default_namespace)
@@ -206,7 +208,10 @@ def _select_listed(
 def _respelling_notes(
     pairing: Pairing, claims: Mapping[str, ObjectClaims], manager: str
 ) -> tuple[str, ...]:
-    """Name who loses a field whose value stays. To the server, ``1000m`` conflicts with ``1``."""
+    """Name the managers that lose a field although its value does not change.
+
+    The server reports a conflict between two spellings of a value, such as ``1000m`` and ``1``.
+    """
     addresses_by_note: dict[str, list[str]] = {}
     for pair in pairing.pairs:
         if pair.live is None:

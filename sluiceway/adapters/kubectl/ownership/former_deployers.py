@@ -114,7 +114,8 @@ def without_shared_fields(live: LiveObject, manager: str) -> list[Tree] | None:
 def _subtract_fields(fields: Tree, stack_fields: Tree, tree: Any, path: Path) -> dict[str, Any]:
     """Return ``fields`` without the stack's, and without the defaults beside those in ``tree``.
 
-    An owned default would keep the map around it alive, such as a probe that the code removes.
+    If the former deployer still owned a default, the map around that default would stay in the
+    cluster. For example, a probe would survive its removal from the manifest.
     """
     children = ChildFinder(get_at_path(tree, path))
     remaining = {}
@@ -126,9 +127,8 @@ def _subtract_fields(fields: Tree, stack_fields: Tree, tree: Any, path: Path) ->
 
         if element in stack_fields:
             stack_child = as_mapping(stack_fields[element])
-            if unshared := _subtract_fields(
-                as_mapping(child_fields), stack_child, tree, child_path
-            ):
+            unshared = _subtract_fields(as_mapping(child_fields), stack_child, tree, child_path)
+            if unshared:
                 remaining[element] = unshared
         elif value is MISSING or not is_server_default(tree, child_path):
             remaining[element] = child_fields

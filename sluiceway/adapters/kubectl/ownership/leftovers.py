@@ -203,7 +203,8 @@ class _OwnershipInspector:
         if not paths or comparison.shared_count or self._has_deployed_object(entry):
             return paths
 
-        # Of an entry that only adds fields, those count that the stack is about to give up.
+        # This entry only adds fields. Unless it was applied by someone other than a controller,
+        # only the fields that the stack is about to give up are reported.
         released = set(self._compare(self.stack_entry).undeclared) if self.stack_entry else set()
         is_applier = entry.operation == "Apply" and not CONTROLLER_NAME.search(entry.manager)
         return [path for path in paths if is_applier or path in released]

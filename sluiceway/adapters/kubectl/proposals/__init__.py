@@ -25,7 +25,7 @@ __all__ = ["propose"]
 
 
 def propose(root: Path) -> list[Proposal]:
-    """Return the likely stacks, and what is left out. Samples count only if nothing else does."""
+    """Return the likely stacks and what is left out. Samples are proposed as a last resort."""
     files_by_directory = dict(walk_source_directories(root))
     sample_roots = _find_sample_roots(root, files_by_directory)
     documented = find_documented_paths(root, files_by_directory)

@@ -19,7 +19,7 @@ _OPTIONS = {"prune": True, "forceConflicts": True}
 
 
 def choose_stacks(object_sets: list[ObjectSet], documented: DocumentedPaths) -> list[Proposal]:
-    """Return a proposal for each set. Of sets with mostly the same objects, one is a stack."""
+    """Return a proposal for each set. Among sets with mostly the same objects, choose only one."""
     left_out = {}
     for candidate in object_sets:
         if candidate.left_out or not (candidate.objects or candidate.has_remote_base):
@@ -28,9 +28,8 @@ def choose_stacks(object_sets: list[ObjectSet], documented: DocumentedPaths) -> 
     candidates = [candidate for candidate in object_sets if candidate.path not in left_out]
     selection = _Selection()
     for candidate in sorted(candidates, key=lambda candidate: _rank(candidate, documented.paths)):
-        preferred = _find_published_default(candidate, documented) or selection.find_rival(
-            candidate
-        )
+        published_default = _find_published_default(candidate, documented)
+        preferred = published_default or selection.find_alternative(candidate)
         if preferred:
             left_out[candidate.path] = f"alternatives to {preferred}"
         else:
@@ -87,11 +86,14 @@ class _Selection:
         for requirement in stack.provides:
             self._providers[requirement].append(stack)
 
-    def find_rival(self, candidate: ObjectSet) -> str:
-        """Return the closest stack, if stacks have half of a candidate's workloads or objects."""
+    def find_alternative(self, candidate: ObjectSet) -> str:
+        """Return the path of the chosen stack that deploys mostly the same as ``candidate``.
+
+        The path is empty unless the chosen stacks have half of its workloads or of its objects.
+        """
         other_objects = [obj for obj in candidate.objects if obj.kind != "Namespace"]
         for objects in (candidate.workloads, other_objects):
-            # A stack of another environment is no rival.
+            # A stack of another environment is not an alternative.
             overlaps = Counter(
                 path
                 for path in self._find_paths(objects)

@@ -28,7 +28,7 @@ class ObjectId(NamedTuple):
 
 
 class Layout(IntEnum):
-    """How a set is stored. A lower value is likelier the source: a file is often generated."""
+    """How a set is stored. Lower values are preferred, because a single file is often generated."""
 
     KUSTOMIZATION = 0
     TREE = 1
@@ -71,7 +71,7 @@ class ObjectSet:
 
     @cached_property
     def requires(self) -> set[str]:
-        """The namespaces and API groups that it uses, and neither it nor an empty cluster has."""
+        """The namespaces and API groups that must be added to a cluster before this set."""
         namespaces = {obj.namespace for obj in self.objects} - _EXISTING_NAMESPACES
         groups = {obj.group for obj in self.objects if not is_built_in(obj.group)}
         used = {*map(_describe_namespace, namespaces), *map(_describe_group, groups)}

@@ -46,8 +46,9 @@ def group_plain_manifests(directories: list[str], scanner: Scanner) -> list[Obje
     # Sorting puts a directory before its subdirectories, so the largest tree wins.
     object_sets = []
     for path, parts in sorted(directories_below.items()):
-        are_all_free = all(part.path in ungrouped for part in parts)
-        if are_all_free and (tree := _combine_into_tree(path, parts, scanner)):
+        if any(part.path not in ungrouped for part in parts):
+            continue
+        if tree := _combine_into_tree(path, parts, scanner):
             object_sets.append(tree)
             for part in parts:
                 del ungrouped[part.path]
@@ -178,7 +179,7 @@ def _split_by_environment(directory: ObjectSet, manifests: list[ObjectSet]) -> l
 
 
 def _split_into_files(directory: ObjectSet, manifests: list[ObjectSet]) -> list[ObjectSet]:
-    """Return the files that can be stacks, of a directory that can't be applied as a whole."""
+    """Split a directory that can't be applied as a whole, if some of its files can be stacks."""
     are_few = len(manifests) <= _MAX_FILE_STACKS
     if are_few and not _combine(directory.path, Layout.DIRECTORY, manifests).left_out:
         return manifests

@@ -51,7 +51,7 @@ def _check_deferred_objects(kubectl: Kubectl, split: Split) -> None:
 
 
 def _diff_with_retries(kubectl: Kubectl, split: Split) -> list[DryRunDiff] | None:
-    """Diff quietly, until the cluster has caught up with the last stage. Returns None if not."""
+    """Retry a quiet diff until the previous stage takes effect. Returns None after giving up."""
     attempts = 0
     while True:
         attempts += 1
