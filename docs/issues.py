@@ -210,7 +210,7 @@ ISSUES = {
     ),
     "issue-upkeep": Issue(
         "A row in sync with a box",
-        "A row with an empty box and no counts: app. A note says that the stack's inventory is behind.",
+        "A row with an empty box and no counts: app. A note says that the stack's inventory is out of date.",
         _upkeep,
     ),
     "issue-unready": Issue(

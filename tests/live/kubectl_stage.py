@@ -16,7 +16,7 @@ class KubectlStage(Stage):
     checks = ("files", "processes", "inventory", "message", "next")
     sayings = (
         *_NOTHING_DONE,
-        "this is half a deploy",
+        "the deploy is incomplete",
         "nothing was deleted",
         "not deleted, and still listed",
         *_PROGRESS_UNKNOWN,

@@ -599,7 +599,7 @@ def test_a_bound_claim_without_managed_fields_is_not_put_at_risk(repo: Repo) -> 
     repo.server.patch("v1", "PersistentVolumeClaim", repo.namespace, "data", {"spec": {"volumeName": "v"}})
     untrack(repo, [claim])
 
-    assert "Take the annotation off" in repo.preview().row["reason"]["text"]
+    assert "Remove the last-applied annotation" in repo.preview().row["reason"]["text"]
     repo.by_hand("annotate", "-f", "app", "kubectl.kubernetes.io/last-applied-configuration-")
     assert repo.deploy(None).row["outcome"] == "deployed"
     assert repo.preview().notes == ""

@@ -255,7 +255,7 @@ def test_another_api_version_is_the_same_object_and_can_not_be_told(repo: Repo) 
     assert (unknown.changes, unknown.drift) == ({address: ["spec.maxReplicas"]}, {})
     assert address in unknown.notes
     assert "kubectl-patch" in unknown.notes
-    assert "another API version than autoscaling/v1" in unknown.notes
+    assert "an API version other than autoscaling/v1" in unknown.notes
 
     repo.write("app/h.yaml", documents(autoscaler("v2", 4)))
     unknown = repo.drift()

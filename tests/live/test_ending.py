@@ -85,7 +85,7 @@ def test_a_deploy_that_is_ended_says_how_far_it_came(repo: Repo) -> None:
     assert said <= there
     # One may have been stored that kubectl did not come to name any more.
     assert len(there - said) <= 1
-    assert "this is half a deploy" in answer.notes
+    assert "the deploy is incomplete" in answer.notes
     assert repo.inventories() == {}
     assert running(sessions) == []
 
@@ -122,6 +122,6 @@ def test_a_deploy_over_its_limit(repo: Repo) -> None:
 
     assert (answer.code, answer.row["outcome"]) == (1, "failed")
     assert (answer.row["reason"]["kind"], answer.row["reason"]["names"]["minutes"]) == ("timed-out", "0.05")
-    assert "nothing was applied, as far as kubectl said" in answer.notes
+    assert "nothing was applied according to kubectl" in answer.notes
     assert repo.config_maps() == set()
     assert running(sessions) == []

@@ -143,7 +143,7 @@ def test_half_a_deploy_is_called_that_and_made_whole(repo: Repo) -> None:
     assert failed.row["reason"]["names"]["object"] == "b"
     assert set(failed.row["done"]["applied"]) == {f"ConfigMap/{repo.namespace}/k", f"Secret/{repo.namespace}/a"}
     assert failed.row["done"]["deleted"] == []
-    assert "this is half a deploy" in failed.notes
+    assert "the deploy is incomplete" in failed.notes
     assert f"not applied: Secret/{repo.namespace}/b" in failed.notes
     assert failed.argv("delete") == []
     assert repo.config_maps() == {"k", "old"}
@@ -268,7 +268,7 @@ def test_an_object_that_is_being_deleted_is_never_in_sync(repo: Repo) -> None:
 
     assert (seen.code, seen.row["state"]) == (3, "pending")
     assert seen.changes == {address: ["metadata.deletionTimestamp"]}
-    assert f"{address} is being deleted since" in seen.notes
+    assert f"{address} has been terminating since" in seen.notes
     assert "example.com/hold" in seen.notes
     repo.server.patch("v1", "ConfigMap", repo.namespace, "c", {"metadata": {"finalizers": None}})
     assert repo.preview().changes == {address: "create"}

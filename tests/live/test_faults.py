@@ -36,7 +36,7 @@ def stage(repo: Repo) -> Iterator[KubectlStage]:
         ("the tool: SIGKILL", LAST_LOOK, "nothing was deleted"),
         ("429, for good", LAST_LOOK, "nothing was deleted"),
         ("429, for good", LOOK_AFTER, "deployed"),
-        ("409", INVENTORY, "this is half a deploy"),
+        ("409", INVENTORY, "the deploy is incomplete"),
         ("sluiceway: SIGKILL", FIRST_WRITE, ""),
     ],
 )

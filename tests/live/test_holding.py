@@ -111,7 +111,7 @@ def test_the_inventory_gets_the_labels_of_its_stack(repo: Repo) -> None:
     repo.put_out()
     repo.only(prune=True, inventoryLabels={"team": "no"}, inventoryAnnotations={"example.com/a": 'b"\n---\n'})
 
-    assert "inventory is behind" in repo.preview().notes
+    assert "inventory is out of date" in repo.preview().notes
     assert repo.deploy(None).row["outcome"] == "deployed"
     (name,) = repo.inventories()
     metadata = repo.live("ConfigMap", name)["metadata"]

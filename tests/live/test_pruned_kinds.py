@@ -174,7 +174,7 @@ def test_an_object_at_a_version_that_is_only_remembered_is_of_no_kind(repo: Repo
     failed = repo.preview()
 
     assert (failed.code, failed.row["reason"]["detail"]) == (1, "kind-unknown")
-    assert "app/2.yaml:1: the cluster no longer serves the version" in failed.row["reason"]["text"]
+    assert "app/2.yaml:1: the cluster no longer serves the API version" in failed.row["reason"]["text"]
 
 
 @pytest.mark.parametrize("together", [True, False])

@@ -236,7 +236,7 @@ def test_a_namespace_written_or_left_out_is_the_same_object(repo: Repo) -> None:
         holds_now(repo, config_map("c", written), config_map("d"))
         seen = repo.preview()
         assert (seen.row["state"], seen.changes) == ("in-sync", {})
-        assert "inventory is behind" in seen.notes
+        assert "inventory is out of date" in seen.notes
         assert repo.deploy(None).row["outcome"] == "deployed"
         assert repo.live("ConfigMap", "c")["metadata"]["uid"] == uid
         (listed,) = repo.inventories().values()
@@ -254,7 +254,7 @@ def test_pruning_turned_on_for_a_stack_in_sync(repo: Repo) -> None:
     repo.only(prune=True)
     seen = repo.preview()
     assert (seen.row["state"], seen.row["hash"]) == ("in-sync", before["hash"])
-    assert "`sluiceway deploy app` brings it up to date" in seen.notes
+    assert "`sluiceway deploy app` updates it" in seen.notes
     done = repo.deploy(None)
     assert (done.code, done.row["outcome"], done.row["hash"]) == (0, "deployed", before["hash"])
 

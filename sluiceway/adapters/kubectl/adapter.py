@@ -41,7 +41,7 @@ _REQUIRED_VERSION = VersionRequirement(
 )
 
 _INSTALL_STEP = """\
-# The runner's kubectl is used. It must be within one minor version of the cluster; to name one:
+# The runner's kubectl is used. It must be within one minor version of the cluster. To pin it:
 # - uses: azure/setup-kubectl@829323503d1be3d00ca8346e5391ca0b07a9ab0d # v5.1.0
 #   with: {version: v1.37.1}
 """

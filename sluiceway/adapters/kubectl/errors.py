@@ -86,7 +86,7 @@ def describe_cause(error_id: str, names: Mapping[str, str]) -> str:
     """Describe a known error without the command that failed."""
     cause = ERRORS[error_id].format_what(names)
     if _is_about_inventory(names):
-        return f"{cause}; that is the stack's own inventory, the ConfigMap that prune needs"
+        return f"{cause}; this ConfigMap is the stack's inventory, which prune needs"
     return cause
 
 
@@ -155,8 +155,8 @@ def _is_about_inventory(names: Mapping[str, str]) -> bool:
 def _next_step_for_inventory(usual_step: str, names: Mapping[str, str]) -> str:
     if "verb" in names:
         return (
-            "Grant it: with prune a stack needs get, list, create and patch on ConfigMaps (see "
-            "Permissions in the docs)."
+            "Grant the permission: a stack with prune needs get, list, create and patch on "
+            "ConfigMaps (see Permissions in the docs)."
         )
     if "quota" in names:
         return "Make room for one more ConfigMap in the ResourceQuota."

@@ -45,19 +45,20 @@ errors:
       - '<server>the server could not find the requested resource '
       - '\((?:get|patch) (?P<resource><name>) (?P<object><name>)\)'
     detail: kind-unknown
-    what: the cluster no longer serves the version in which {object} ({resource}) is written
+    what: the cluster no longer serves the API version of {object} ({resource})
     next: >-
-      Correct its apiVersion, or put its CustomResourceDefinition into a stack of its own that is deployed before, and
-      name it in dependsOn.
+      Correct its apiVersion, or move its CustomResourceDefinition to a separate stack and list that
+      stack in dependsOn.
 
   - id: inventory-modified
     pattern: '<modified> "(?P<inventory>sluiceway-[0-9a-f]{16})": the object has been modified'
-    what: "the stack's inventory {inventory} was written in between: another deploy of the stack ran"
+    what: >-
+      the stack's inventory {inventory} was changed in the meantime: another deploy of the stack ran
     next: Preview again.
 
   - id: object-modified
     pattern: '<modified> "(?P<object><name>)": the object has been modified'
-    what: "{object} was written by someone else in between"
+    what: "{object} was changed by someone else in the meantime"
     next: Preview again.
 
   - include: refusals
@@ -67,36 +68,38 @@ errors:
   - id: remote-base
     pattern: 'error: accumulating [^\n`]{0,2000}?(?:failed to run ''[^''\n]{0,200}git |: Get \"https?:)'
     what: a remote base of the kustomization can't be fetched
-    next: Check its address, and the network and the permissions of the job.
+    next: Check its URL, and the job's network access and permissions.
 
   - id: file-missing
     pattern: '<named file>evalsymlink failure on '
-    what: a kustomization names {file}, which is not there
+    what: a kustomization names {file}, which does not exist
     next: Correct the name, or add the file.
 
   - id: file-outside
     pattern: '<named file>security; file '
     what: a kustomization names {file}, a file outside of its directory
-    next: Move the file there, or give its own directory a kustomization and name that in resources.
+    next: >-
+      Move the file into that directory, or add a kustomization beside the file and list its
+      directory in resources.
 
   - id: directory-without-kustomization
     pattern:
       - '<kustomize>accumulating resources from ''(?P<file>[A-Za-z0-9_./-]{1,300})'': '
       - '''[^''\n]{1,1000}'' must resolve to a file'': couldn''t make target for path ''[^''\n]{1,1000}'': '
       - 'unable to find one of '
-    what: a kustomization names {file}, a directory that has none
-    next: Give it a kustomization.yaml, or name its files one by one.
+    what: a kustomization names {file}, a directory without a kustomization
+    next: Add a kustomization.yaml to that directory, or list its files individually.
 
   # The file name is not captured. If it contains `=`, it may be a misplaced secret literal.
   - id: generator-file-missing
     pattern: '<kustomize>loading KV pairs: [a-z ]{1,40}: \[[^\n]{1,1000}\]: evalsymlink failure on '
-    what: a generator of the kustomization names a file that is not there
+    what: a generator of the kustomization names a file that does not exist
     next: The job log names the file.
 
   - id: bad-literal
     pattern: '<kustomize>loading KV pairs: literal sources \['
     what: a literal of a generator in the kustomization is not written as key=value
-    next: Correct it. The log leaves it out, as it may hold a value.
+    next: Correct the literal. It is not logged, because it may contain a secret.
 
   - id: malformed-yaml
     pattern: '<kustomize>MalformedYAMLError: [^\n]{1,400} in File: (?P<file>[\w./-]{1,300})'
@@ -106,14 +109,14 @@ errors:
   - id: resource-twice
     pattern: '<kustomize>may not add resource with an already registered id: <resource id>'''
     what: "{kind} {object} is declared twice in the files that a kustomization reads"
-    next: Take one of the two out, or make it a patch.
+    next: Remove one of the two, or turn it into a patch.
 
   - id: patch-without-target
     pattern:
       - '<kustomize>(?:no resource matches [^\n]{1,600}: )?no matches for Id <resource id>; '
       - 'failed to find unique target '
-    what: a patch is for {kind} {object}, which the kustomization doesn't read
-    next: "Correct its kind, name or namespace: they are compared with what the patched file says."
+    what: a patch targets {kind} {object}, which is not among the kustomization's resources
+    next: Make the patch's kind, name and namespace match those in the file that it patches.
 
   - id: unknown-kustomization-field
     pattern: '<kustomize>invalid Kustomization: json: unknown field "(?P<field>[A-Za-z.]{1,100})"'
@@ -122,7 +125,7 @@ errors:
 
   - id: helm-chart
     pattern: '<kustomize>trouble configuring builtin HelmChartInflationGenerator '
-    what: the kustomization asks for a Helm chart, which is not inflated
+    what: the kustomization uses a Helm chart, which kubectl does not render
     next: "Make the chart a stack of its own, with tool: helm."
 
   - id: bad-inline-patch
@@ -131,8 +134,8 @@ errors:
       - '`\n(?:options:\n(?: [^\n]*\n)*)?(?:patch|jsonOp): '
     what: an inline patch in the kustomization can't be used
     next: >-
-      Is it YAML, and does it say the apiVersion, kind and name of what it patches? The log leaves it out, as it may
-      hold values.
+      Check that the patch is valid YAML and has the apiVersion, kind and name of its target. It is
+      not logged, because it may contain secrets.
 
   # --- kubectl diff, apply and get
 
@@ -143,16 +146,16 @@ errors:
       - 'expected (?P<expected>string|numeric|boolean|list|map)\b'
     what: "{field} of {kind} {object} is not of the type {expected}"
     next: &quote-text >-
-      Put text in quotes where it looks like a number, `true` or `yes`, and leave them out for a number or boolean.
+      Quote a string that looks like a number, `true` or `yes`. Don't quote a number or a boolean.
 
   - id: not-base64
     pattern: '<refused> to proper version: [^\n]{0,300}: illegal base64 data '
     what: a value of {kind} {object} is not base64
-    next: Encode the values under data, or put it as text under stringData.
+    next: Encode the values under data, or put them under stringData as plain text.
 
   - id: wrong-type
     pattern: '<refused>(?:: [^\n]{1,400}(?:\n[^\n]{1,400})?: expected | to proper version: )'
-    what: a value of {kind} {object} is not of the type that its field has
+    what: a value of {kind} {object} has the wrong type for its field
     next: The job log names the field and the cause.
 
   - id: wrong-type-in-metadata
@@ -167,30 +170,34 @@ errors:
       - 'error: You must be logged in to the server|Error from server \(Unauthorized\)|'
       - 'error: <validating>the server has asked for the client to provide credentials'
     detail: denied
-    what: the cluster does not know the kubeconfig's user
+    what: the cluster rejected the kubeconfig's credentials
     next: Log in again, or renew the credentials of the job.
 
   - id: context-missing
     pattern: 'error: context "(?P<context>[\w.:/@-]{1,300})" does not exist'
     what: the kubeconfig has no context {context}
-    next: Name one of `kubectl config get-contexts` in options.context, or make the kubeconfig that has it.
+    next: >-
+      Set options.context to a name from `kubectl config get-contexts`, or add the context to the
+      kubeconfig.
 
   - id: other-namespace
     pattern:
       - 'error: the namespace from the provided object "(?P<found><name>)" does not match the namespace '
       - '"(?P<namespace><name>)"'
-    what: an object names the namespace {found}, and the stack's option is {namespace}
-    next: Leave options.namespace out where manifests write their own, or make them agree.
+    what: an object names the namespace {found}, but options.namespace is {namespace}
+    next: Make the two match, or remove options.namespace if the manifests set their own namespaces.
 
   - id: name-too-long
     pattern: 'error: open [^\n]{1,1000}/(?:LIVE|MERGED)-\d+/(?P<file>[A-Za-z0-9.:_-]{1,1000}): file name too long<end>'
-    what: "kubectl diff writes each object to a file, and a name of the set is too long for one: {file}"
-    next: "Shorten the object's name: together with its group, version, kind and namespace it may have 255 characters."
+    what: "kubectl diff writes each object to a file, and this file name is too long: {file}"
+    next: >-
+      Shorten the object's name: together with its group, version, kind and namespace it may have at
+      most 255 characters.
 
   - id: api-unavailable
     pattern: '<server>the server is currently unable to handle the request'
-    what: the server of a part of the cluster's API does not answer
-    next: "`kubectl get apiservices` tells which. Preview again when it is available."
+    what: the server for a part of the cluster's API does not answer
+    next: "`kubectl get apiservices` shows which one. Preview again when it is available."
 
   - id: field-lacks-in-old-version
     pattern: '<server>failed to prune fields: failed to convert merged object to last applied version: '
@@ -201,18 +208,22 @@ errors:
     pattern:
       - '<server>failed to create typed live object \((?:<name>)?/(?P<object><name>); [^,\n]{1,200}, '
       - 'Kind=(?P<kind><name>)\)'
-    what: "{kind} {object}, as the cluster has it, does not fit the schema of its kind any more"
-    next: "Correct the field whose type changed with `kubectl edit`: no apply can."
+    what: "{kind} {object} in the cluster no longer fits the schema of its kind"
+    next: Use `kubectl edit` to correct the field whose type changed. An apply can't do that.
 
   - id: same-node-port
     pattern: '<server>duplicate nodePort: '
     what: two ports of one Service would have the same nodePort
-    next: Give each its own. A port that the cluster has under another number counts too.
+    next: >-
+      Give each port its own nodePort. If you changed a port's number, the old port in the cluster
+      counts too.
 
   - id: diff-crashed
     pattern: 'panic: runtime error: (?s:.){1,2000}?/cmd/diff\.'
-    what: it crashed, as it does where the cluster answers a new object with a conflict
-    next: "`kubectl apply --server-side --dry-run=server` of the manifests says which one, and why."
+    what: it crashed, which happens when the cluster reports a conflict for a new object
+    next: >-
+      Run `kubectl apply --server-side --dry-run=server` on the manifests to see the object and the
+      cause.
 
   - include: access
 

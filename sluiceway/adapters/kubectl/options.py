@@ -1,4 +1,9 @@
-"""The options of a stack with ``tool: kubectl``."""
+"""Declares and validates the options of a stack with ``tool: kubectl``.
+
+The descriptions are shown to users, in the JSON schema for editors and in the docs. The adapter
+reads the validated options through ``target.py``. An option that is not set must change neither a
+hash nor a command line, so that existing approvals and recordings stay valid.
+"""
 
 from typing import Annotated
 
@@ -16,14 +21,20 @@ FieldManager = Annotated[
 ]
 
 _LABEL_NAME = r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?"
+"""The syntax of a label's value, and of the part of a key after the slash."""
+
+_KEY_PREFIX = r"[a-z0-9](?:[a-z0-9.-]{0,251}[a-z0-9])?/"
+"""The DNS name with which a key may start, as in ``example.com/team``."""
+
 _RESERVED_KEYS = r"app\.kubernetes\.io/managed-by$|sluiceway\.dev/"
+"""Sluiceway sets these keys on the inventory itself."""
 
 MetadataKey = Annotated[
     str,
     text_of(
-        rf"(?!{_RESERVED_KEYS})(?:[a-z0-9](?:[a-z0-9.-]{{0,251}}[a-z0-9])?/)?{_LABEL_NAME}",
+        f"(?!{_RESERVED_KEYS})(?:{_KEY_PREFIX})?{_LABEL_NAME}",
         "a key such as `team` or `example.com/team`; `app.kubernetes.io/managed-by` and "
-        "`sluiceway.dev/…` are taken",
+        "`sluiceway.dev/…` are reserved",
     ),
 ]
 LabelValue = Annotated[
@@ -36,7 +47,7 @@ LabelValue = Annotated[
 
 
 class KubectlOptions(Options):
-    """What a kubectl stack can set. Each is off by default; none changes a hash or a command line unless it is set."""
+    """The options of a kubectl stack. All of them are optional."""
 
     context: Maybe[Line] = Field(
         default=None,
@@ -44,12 +55,17 @@ class KubectlOptions(Options):
     )
     namespace: Maybe[Namespace] = Field(
         default=None,
-        description="The namespace of objects that name none (`--namespace`). Defaults to the context's.",
+        description=(
+            "The namespace for objects that don't set one (`--namespace`). Defaults to the "
+            "context's namespace."
+        ),
     )
     recursive: bool = Field(
         default=False,
-        description="Read the manifests of every subdirectory too, like `kubectl apply -R`. "
-        "Not for a kustomization or a single file.",
+        description=(
+            "Also read the manifests in subdirectories, like `kubectl apply -R`. Not allowed for "
+            "a kustomization or a single file."
+        ),
     )
     prune: bool = Field(
         default=False,
@@ -60,29 +76,37 @@ class KubectlOptions(Options):
     )
     force_conflicts: bool = Field(
         default=False,
-        description="Let every deploy take fields that another field manager owns, without "
-        "`--repair-drift`.",
+        description=(
+            "Let every deploy overwrite fields that another field manager owns, even without "
+            "`--repair-drift`."
+        ),
     )
     allow_empty: bool = Field(
         default=False,
-        description="Accept a stack with no objects or a missing path. With `prune`, all its objects are "
-        "deleted.",
+        description=(
+            "Accept a stack with no objects or a missing path. With `prune`, deploying it deletes "
+            "everything that it deployed before."
+        ),
     )
     field_manager: Maybe[FieldManager] = Field(
         default=None,
-        description="The field manager that owns the stack's fields (`--field-manager`). Defaults to "
-        "`kubectl`.",
+        description=(
+            "The field manager that owns the stack's fields (`--field-manager`). Defaults to "
+            "`kubectl`."
+        ),
     )
     concurrency: Maybe[Annotated[int, Whole(1, 64)]] = Field(
         default=None,
-        description="How many objects `kubectl diff` requests in parallel. By default up to 16, in sets "
-        "of 8 or more.",
+        description=(
+            "How many objects `kubectl diff` requests in parallel. Defaults to at most 16, or to "
+            "1 if the stack has fewer than 8 objects."
+        ),
     )
     wait: bool = Field(
         default=False,
         description=(
-            "End a deploy only when the workloads run, and prune after that. Without "
-            "`deployTimeout` the wait ends after 10 minutes."
+            "After applying, wait until the workloads are running, and only then prune. The wait "
+            "ends after `deployTimeout`, or after 10 minutes if that is not set."
         ),
     )
     inventory_labels: Maybe[dict[MetadataKey, LabelValue]] = Field(

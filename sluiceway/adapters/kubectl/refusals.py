@@ -128,7 +128,8 @@ def _advise_on_kept_field(
         if managers:
             return (
                 f"The manifest does not set {field}, and {join_names(managers)} keeps it in the "
-                "cluster. Make this change once by hand (`kubectl edit`), and take it out."
+                "cluster. Make this change once by hand with `kubectl edit`, and remove that "
+                "field in the same edit."
             )
 
         is_unowned = bool(kept_paths) and not entries
@@ -150,8 +151,8 @@ def _advise_on_takeover(live: LiveObject, manager: str) -> str:
         return usual_step
     return (
         f"{usual_step} The object is still owned by {join_names(sorted(managers))}, so its old "
-        "values stay beside the new ones. Where the change replaces one: deploy the manifest "
-        "once as it was before, which takes the object over, and make the change then."
+        "values stay beside the new ones. If your change replaces one of them, first deploy the "
+        "unchanged manifest to take the object over, and then make the change."
     )
 
 

@@ -189,10 +189,10 @@ get-timeout.get:
 get-token.get:
   entry: unauthorized
   detail: denied
-  what: the cluster does not know the kubeconfig's user
+  what: the cluster rejected the kubeconfig's credentials
 get-unavailable.get:
   entry: api-unavailable
-  what: the server of a part of the cluster's API does not answer
+  what: the server for a part of the cluster's API does not answer
 host.apply:
   entry: unreachable
   what: the cluster can't be reached
@@ -295,7 +295,7 @@ kind-core.diff:
 kind-remembered.diff:
   entry: version-not-served
   detail: kind-unknown
-  what: the cluster no longer serves the version in which g (gadgets.example.com) is written
+  what: the cluster no longer serves the API version of g (gadgets.example.com)
   names: {resource: gadgets.example.com, object: g}
 kind-space.diff:
   entry: odd-kind
@@ -313,7 +313,7 @@ kind.apply:
   names: {kind: Widget, version: example.com/v1}
 kustomize-directory.get:
   entry: directory-without-kustomization
-  what: a kustomization names sub, a directory that has none
+  what: a kustomization names sub, a directory without a kustomization
   names: {file: sub}
 kustomize-field.get:
   entry: unknown-kustomization-field
@@ -321,7 +321,7 @@ kustomize-field.get:
   names: {field: resourcess}
 kustomize-helm.get:
   entry: helm-chart
-  what: the kustomization asks for a Helm chart, which is not inflated
+  what: the kustomization uses a Helm chart, which kubectl does not render
 kustomize-literal.get:
   entry: bad-literal
   what: a literal of a generator in the kustomization is not written as key=value
@@ -331,22 +331,22 @@ kustomize-malformed.get:
   names: {file: cm.yaml}
 kustomize-missing-below.get:
   entry: file-missing
-  what: a kustomization names gone.yaml, which is not there
+  what: a kustomization names gone.yaml, which does not exist
   names: {file: gone.yaml}
 kustomize-missing-env.get:
   entry: file-missing
-  what: a kustomization names gone.env, which is not there
+  what: a kustomization names gone.env, which does not exist
   names: {file: gone.env}
 kustomize-missing-key.get:
   entry: generator-file-missing
-  what: a generator of the kustomization names a file that is not there
+  what: a generator of the kustomization names a file that does not exist
 kustomize-missing-patch.get:
   entry: file-missing
-  what: a kustomization names p.yaml, which is not there
+  what: a kustomization names p.yaml, which does not exist
   names: {file: p.yaml}
 kustomize-missing.get:
   entry: file-missing
-  what: a kustomization names CANARY.yaml, which is not there
+  what: a kustomization names CANARY.yaml, which does not exist
   names: {file: CANARY.yaml}
 kustomize-outside.get:
   entry: file-outside
@@ -357,7 +357,7 @@ kustomize-patch-inline.get:
   what: an inline patch in the kustomization can't be used
 kustomize-patch.get:
   entry: patch-without-target
-  what: a patch is for Deployment web.x, which the kustomization doesn't read
+  what: a patch targets Deployment web.x, which is not among the kustomization's resources
   names: {kind: Deployment, object: web.x}
 kustomize-remote-git.get:
   entry: remote-base
@@ -403,23 +403,23 @@ login-terminal.diff:
   what: the kubeconfig's login program needs a terminal, but there is none
 mismatch.apply:
   entry: other-namespace
-  what: an object names the namespace other, and the stack's option is units
+  what: an object names the namespace other, but options.namespace is units
   names: {found: other, namespace: units}
 modified-inventory.apply:
   entry: inventory-modified
-  what: "the stack's inventory sluiceway-0123456789abcdef was written in between: another deploy of the stack ran"
+  what: "the stack's inventory sluiceway-0123456789abcdef was changed in the meantime: another deploy of the stack ran"
   names: {inventory: sluiceway-0123456789abcdef}
 modified-inventory.diff:
   entry: inventory-modified
-  what: "the stack's inventory sluiceway-0123456789abcdef was written in between: another deploy of the stack ran"
+  what: "the stack's inventory sluiceway-0123456789abcdef was changed in the meantime: another deploy of the stack ran"
   names: {inventory: sluiceway-0123456789abcdef}
 modified.apply:
   entry: object-modified
-  what: web was written by someone else in between
+  what: web was changed by someone else in the meantime
   names: {object: web}
 modified.diff:
   entry: object-modified
-  what: web was written by someone else in between
+  what: web was changed by someone else in the meantime
   names: {object: web}
 name-namespace.diff:
   entry: odd-namespace
@@ -434,7 +434,7 @@ name-tab.diff:
 name-too-long.diff:
   entry: name-too-long
   what: >-
-    kubectl diff writes each object to a file, and a name of the set is too long for one:
+    kubectl diff writes each object to a file, and this file name is too long:
     v1.ConfigMap.default.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
   names:
     file: v1.ConfigMap.default.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
@@ -449,7 +449,7 @@ nodeports.apply:
   names: {kind: Service, object: two, field: "spec.ports[0].nodePort"}
 old-type.diff:
   entry: live-object-misfits
-  what: W x, as the cluster has it, does not fit the schema of its kind any more
+  what: W x in the cluster no longer fits the schema of its kind
   names: {object: x, kind: W}
 old-version.diff:
   entry: field-lacks-in-old-version
@@ -473,8 +473,8 @@ policy-inventory.diff:
   entry: policy-denies
   detail: denied
   what: >-
-    the admission policy errors denied sluiceway-0123456789abcdef (configmaps); that is the stack's own inventory, the
-    ConfigMap that prune needs
+    the admission policy errors denied sluiceway-0123456789abcdef (configmaps); this ConfigMap is the stack's
+    inventory, which prune needs
   next: >-
     See the job log for the policy's message. Add the required metadata with the options inventoryLabels and
     inventoryAnnotations.
@@ -504,8 +504,8 @@ quota-inventory.apply:
   entry: quota-exceeded
   detail: denied
   what: >-
-    the quota q has no room for sluiceway-0123456789abcdef (configmaps); that is the stack's own inventory, the
-    ConfigMap that prune needs
+    the quota q has no room for sluiceway-0123456789abcdef (configmaps); this ConfigMap is the stack's
+    inventory, which prune needs
   next: Make room for one more ConfigMap in the ResourceQuota.
   names: {resource: configmaps, object: sluiceway-0123456789abcdef, quota: q, inventory: sluiceway-0123456789abcdef}
 quota.apply:
@@ -544,7 +544,7 @@ secret-base64.apply:
   names: {object: s, kind: Secret}
 secret-number.apply:
   entry: wrong-type
-  what: a value of Secret s is not of the type that its field has
+  what: a value of Secret s has the wrong type for its field
   names: {object: s, kind: Secret}
 serviceaccount.apply:
   entry: service-account-missing
@@ -562,7 +562,7 @@ terminating.apply:
 token.apply:
   entry: unauthorized
   detail: denied
-  what: the cluster does not know the kubeconfig's user
+  what: the cluster rejected the kubeconfig's credentials
 uid.apply:
   entry: uid-unknown
   what: the manifest of copy (configmaps) sets the metadata.uid of an object that is not in this cluster
@@ -582,7 +582,7 @@ webhook-conflict.apply:
   names: {webhook: units.example.com}
 webhook-conflict.diff:
   entry: diff-crashed
-  what: it crashed, as it does where the cluster answers a new object with a conflict
+  what: it crashed, which happens when the cluster reports a conflict for a new object
 webhook-down.apply:
   entry: webhook-down
   what: the admission webhook units.example.com can't be called

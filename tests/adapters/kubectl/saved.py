@@ -111,8 +111,8 @@ HALVED_BY_KUSTOMIZE = {
     _BOTH.replace("\n", "\x85").encode(): "0085",
     f"{_FIRST}--- # c\u2028{json.dumps(_object('last'))}\n".encode(): "2028",
     _BOTH.encode("utf-16"): "UTF-16",
-    f"{_FIRST}...\n{_LAST}".encode(): "has ended",
-    f"{json.dumps(_object('first'))}\n{json.dumps(_object('last'))}\n".encode(): "has ended",
+    f"{_FIRST}...\n{_LAST}".encode(): "follows the end of a document",
+    f"{json.dumps(_object('first'))}\n{json.dumps(_object('last'))}\n".encode(): "follows the end of a document",
 }
 """Resources whose object ``last`` kustomize drops without a word, and a word of our refusal."""
 

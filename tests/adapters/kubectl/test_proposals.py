@@ -138,7 +138,7 @@ def test_a_file_of_comments_does_not_split_a_directory(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("name", "text", "why"),
     [
-        ("b.yaml", manifest("ConfigMap", "a"), "one object is declared twice"),
+        ("b.yaml", manifest("ConfigMap", "a"), "declares the same object twice"),
         ("b.yaml", app() + "  image: web:${TAG}\n", "b.yaml is a template"),
         ("b.yaml", app() + "  replicas: {{ count }}\n", "b.yaml is a template"),
         ("b.yaml", manifest("Deployment", "a", version="apps/v1"), "b.yaml is a patch"),
@@ -149,7 +149,7 @@ def test_a_file_of_comments_does_not_split_a_directory(tmp_path: Path) -> None:
         ("", "secretGenerator: [{name: a, envs: [.env]}]", "not in the repo"),
         ("", "resources: [..]", "has no kustomization"),
         ("", "helmCharts: [{name: a}]", "helmCharts"),
-        ("", "resources: [", "no objects"),
+        ("", "resources: [", "no readable objects"),
         ("", "resources: [.]", "parts of"),
     ],
 )
@@ -263,7 +263,7 @@ def test_the_option_namespace_is_advised_only_where_an_object_names_none(
 ) -> None:
     role = manifest("ClusterRole", "reader", "", "rbac.authorization.k8s.io/v1")
     stacks, _ = found(tmp_path, {"k8s/all.yaml": role + app("web", namespace)})
-    assert ("objects that name none" in repr(stacks["k8s"])) is is_told
+    assert ("objects without a namespace" in repr(stacks["k8s"])) is is_told
 
 
 JOB = manifest("Job", "remove", version="batch/v1")

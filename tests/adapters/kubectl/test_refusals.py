@@ -77,10 +77,10 @@ def test_a_diff_that_crashed_is_explained_by_the_dry_run() -> None:
     [
         ("recreate.diff", applied(), None, "deploy once. Then make the change again and remove the field."),
         ("recreate.diff", entry("old", CLIENT_SIDE | SURGE), None, "Then make the change again and remove the field."),
-        ("recreate.diff", entry("kubectl-create", SURGE), None, "by hand (`kubectl edit`), and take it out."),
+        ("recreate.diff", entry("kubectl-create", SURGE), None, "and remove that field in the same edit."),
         ("recreate.diff", applied(), {"maxSurge": 1}, "The job log shows why."),
-        ("csa-port.diff", entry("old", CLIENT_SIDE), None, "takes the object over, and make the change then."),
-        ("csa-port.diff", entry("helm", SURGE), None, "takes the object over, and make the change then."),
+        ("csa-port.diff", entry("old", CLIENT_SIDE), None, "take the object over, and then make the change."),
+        ("csa-port.diff", entry("helm", SURGE), None, "take the object over, and then make the change."),
         ("csa-port.diff", applied(), None, "The job log shows why."),
     ]
 )

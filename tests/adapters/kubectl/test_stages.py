@@ -114,7 +114,7 @@ def test_the_forecast_of_an_apply(schema, live, held, stated, after):
     [
         ({"a": 1}, {"a": 2.0, "gone": 1}, "None", None),
         ({"c": 1}, {}, "None", "has the field spec.c"),
-        ({"a": True}, {}, "None", "another type in spec.a"),
+        ({"a": True}, {}, "None", "a different type in spec.a"),
         ({"b": 1}, {}, "None", "would lose spec.b"),
         ({"a": 1}, {"a": "1"}, "None", "spec.a in the cluster with the old type"),
         ({"b": 1}, {"a": "1"}, "Webhook", "last written as example.com/v0"),

@@ -78,7 +78,7 @@ as a whole:
         prune, forceConflicts, allowEmpty, fieldManager, concurrency, wait, inventoryLabels, inventoryAnnotations, ignoreDifferences'
     - values: ['options: {inventoryLabels: {sluiceway.dev/stack: x}}']
       problem: 'options.inventoryLabels["sluiceway.dev/stack"]: expected a key such as `team` or `example.com/team`; `app.kubernetes.io/managed-by`
-        and `sluiceway.dev/…` are taken'
+        and `sluiceway.dev/…` are reserved'
     - values: ['options: {recursive: 0}']
       problem: 'options.recursive: expected true or false, found a number'
     - values: ['options: {showSecrets: true}']

@@ -64,7 +64,7 @@ jobs:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      # The runner's kubectl is used. It must be within one minor version of the cluster; to name one:
+      # The runner's kubectl is used. It must be within one minor version of the cluster. To pin it:
       # - uses: azure/setup-kubectl@829323503d1be3d00ca8346e5391ca0b07a9ab0d # v5.1.0
       #   with: {version: v1.37.1}
       # The secret KUBECONFIG holds a kubeconfig. For a cloud's own login instead, see examples/ci of Sluiceway.
@@ -100,7 +100,7 @@ jobs:
   #       with:
   #         fetch-depth: 2 # the merge commit and its parent on the default branch
   #         persist-credentials: false
-  #     # The runner's kubectl is used. It must be within one minor version of the cluster; to name one:
+  #     # The runner's kubectl is used. It must be within one minor version of the cluster. To pin it:
   #     # - uses: azure/setup-kubectl@829323503d1be3d00ca8346e5391ca0b07a9ab0d # v5.1.0
   #     #   with: {version: v1.37.1}
   #     # The secret KUBECONFIG_PREVIEW holds a kubeconfig. For a cloud's own login instead, see examples/ci of Sluiceway.

@@ -154,9 +154,9 @@ def _check_immutable_fields(migrations: Sequence[Migration]) -> None:
         return
     reason = Reason(
         "preparation-failed",
-        f"{addresses}: applied client-side and without managed fields, so a deploy would take out "
-        "what can't be changed",
-        "Take the annotation off, and nothing is lost: `kubectl annotate KIND NAME "
+        f"{addresses}: applied client-side and without managed fields, so a deploy would try to "
+        "remove immutable fields",
+        "Remove the last-applied annotation to keep those fields: `kubectl annotate KIND NAME "
         f"{LAST_APPLIED}-`.",
         detail="immutable-field",
         names={"objects": addresses},
@@ -197,8 +197,8 @@ def _add_prediction(
         if _may_lose_values(migration, merged):
             removals.notes.append(
                 f"{live.address} was applied client-side before: the deploy removes the fields "
-                "that its manifest no longer sets. Defaults may take its place: the cluster "
-                "refused the dry run of a copy, which would have shown them"
+                "that its manifest no longer sets. Defaults may replace them, but can't be shown "
+                "because the cluster refused the dry run of a copy"
             )
         explicit_paths = find_last_applied_paths(migration) | added_by_others
         migration = migration.restricted_to(explicit_paths | {LAST_APPLIED_PATH})
@@ -214,9 +214,9 @@ def _add_prediction(
     )
     if not keeps_additions:
         removals.notes.append(
-            f"{live.address} has no managed fields, so the deploy takes out what others added to "
-            "it too. To keep those fields, add them to the manifest, or first remove the "
-            f"annotation {LAST_APPLIED} from the object"
+            f"{live.address} has no managed fields, so the deploy also removes the fields that "
+            "others added to it. To keep those fields, add them to the manifest, or first remove "
+            f"the annotation {LAST_APPLIED} from the object"
         )
 
 

@@ -75,7 +75,7 @@ def adopt_client_side_entries(
                 "preparation-failed",
                 f"Now that the stack owns {diff.address}, its diff is not what the row showed: "
                 f"{fields}",
-                "Preview again: the row is exact now.",
+                "Preview again: the row will now show the exact changes.",
                 names={"object": diff.address, "field": fields},
             )
             raise StepFailed(reason)

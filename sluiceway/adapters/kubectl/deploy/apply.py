@@ -152,7 +152,7 @@ def _check_migrations(stderr: str) -> None:
         "tool-error",
         "The cluster refused to remove fields that the manifests no longer set, left by a "
         f"client-side apply of {names}",
-        "The job log shows why. Preview again: it says what can't be changed.",
+        "The job log shows why. Preview again: the preview names the fields that can't be changed.",
         exit_code=0,
         names={"objects": names},
     )
@@ -173,7 +173,7 @@ def _check_deletes_were_not_applied(plan: KubectlPlan, output: ApplyOutput) -> N
         "tool-error",
         f"kubectl has just applied {addresses}, which should be deleted: the manifests contain an "
         "object that the preview overlooked",
-        "Please report it, and show how that manifest is written.",
+        "Please report this as a bug, and include that manifest.",
         names={"objects": addresses},
     )
     raise StepFailed(reason)
@@ -188,7 +188,7 @@ def _describe_partial_apply(reason: Reason, plan: KubectlPlan, output: ApplyOutp
 
     applied_names = output.names
     if not applied_names & _count_names(plan.saved.kubectl):
-        note = "nothing was applied, as far as kubectl said, and nothing was deleted"
+        note = "nothing was applied according to kubectl, and nothing was deleted"
         return Failure(reason, notes=(note,))
 
     notes = (_summarise_progress(plan, applied_names), *_list_caveats(plan, applied_names))
@@ -207,8 +207,8 @@ def _summarise_progress(plan: KubectlPlan, applied_names: Counter[str]) -> str:
     manifest_names = Counter(pair.manifest.kubectl_name for pair in plan.pairs)
     applied_count = (manifest_names & applied_names).total()
     return (
-        f"this is half a deploy: {applied_count} of {len(plan.pairs)} objects were applied, and "
-        f"nothing was deleted; not applied: {', '.join(unapplied) or 'none'}. The next deploy "
+        f"the deploy is incomplete: {applied_count} of {len(plan.pairs)} objects were applied, "
+        f"and nothing was deleted; not applied: {', '.join(unapplied) or 'none'}. The next deploy "
         "applies the whole set again"
     )
 
@@ -232,6 +232,6 @@ def _list_caveats(plan: KubectlPlan, applied_names: Counter[str]) -> list[str]:
     if created and inventory and inventory.kubectl_name in unapplied_names:
         notes.append(
             f"the inventory was not written, so it does not list {created} yet: the next deploy "
-            "of the same manifests lists what was created here"
+            "of the same manifests updates the inventory"
         )
     return notes

@@ -35,7 +35,7 @@ def with_unpruned_objects(reason: Reason, plan: KubectlPlan) -> Reason:
 def file_changed_reason(stack_id: str, file_description: str, consequence: str) -> Reason:
     return Reason(
         "preparation-failed",
-        f"{stack_id}: {file_description} is not the one that was previewed any more; {consequence}",
+        f"{stack_id}: {file_description} has changed since the preview; {consequence}",
         "Preview again.",
         detail="set-changed",
         names={"stack": stack_id},

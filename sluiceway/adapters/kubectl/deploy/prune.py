@@ -65,6 +65,6 @@ def _find_generated_to_keep(
 
 def _check_prune_file(kubectl: Kubectl, plan: KubectlPlan) -> None:
     if not plan.are_files_unchanged():
-        consequence = "the set was applied, nothing was deleted"
+        consequence = "the set was applied, and nothing was deleted"
         stack_id = kubectl.workplace.stack.id
         raise StepFailed(file_changed_reason(stack_id, "the prune file", consequence))

@@ -202,8 +202,8 @@ def _explain_dropped_text(text: str, *, is_utf16: bool) -> str:
             name = "CR" if line_break == "\r" else f"U+{ord(line_break):04X}"
             return f"the file has the line end {name}, save it with LF"
     return (
-        "a document has ended before it; check the indentation, and that `---` appears between "
-        "objects only"
+        "it follows the end of a document; check the indentation, and that `---` appears only "
+        "between objects"
     )
 
 

@@ -130,11 +130,11 @@ def _extract_manifests(file: str, line: int, tree: Any) -> list[Manifest]:
 
 def _find_list_problem(list_manifest: Manifest) -> str:
     items = list_manifest.tree["items"]
-    consequence = "kubectl takes the object for a list and applies nothing of it"
+    consequence = "kubectl treats the object as a list and does not apply it"
     if not isinstance(items, list):
-        return f"has a top-level items that is no list: {consequence}"
+        return f"has a top-level items field that is not a list: {consequence}"
     if not items and list_manifest.name and not list_manifest.kind.endswith("List"):
-        return f"has an empty top-level items: {consequence}"
+        return f"has an empty top-level items field: {consequence}"
     # `kubectl get` prints the kind after the items, so a truncated export lacks it.
     if not list_manifest.api_version or not list_manifest.kind:
         return "has a list without its apiVersion or kind: check whether it is cut off"
@@ -144,9 +144,9 @@ def _find_list_problem(list_manifest: Manifest) -> str:
 def _build_item_manifest(item: Any, list_manifest: Manifest) -> Manifest:
     file, line = list_manifest.file, list_manifest.line
     if not isinstance(item, dict):
-        raise RefusedManifest(file, line, "has a list with an item that is no object")
+        raise RefusedManifest(file, line, "has a list with an item that is not an object")
     if "items" in item:
-        raise RefusedManifest(file, line, "has a list in a list: kubectl reads the outer one only")
+        raise RefusedManifest(file, line, "has a list in a list: kubectl reads only the outer one")
 
     # An item of a typed list, such as a ConfigMapList, may leave both of these out.
     if not as_string(item.get("apiVersion")) and not as_string(item.get("kind")):

@@ -56,7 +56,7 @@ def find_file_problem(path: Path, root: Path) -> str | None:
     try:
         mode = path.stat().st_mode
     except OSError:
-        return "can't be read (a link to nothing, or no permission): fix it or remove it"
+        return "can't be read (a broken link, or no permission): fix it or remove it"
     if not stat.S_ISREG(mode):
         return "is not a regular file: replace it with one"
     return None
@@ -83,11 +83,11 @@ def check_directory_stack(stack: Stack, root: Path) -> list[FileProblem]:
     try:
         if find_kustomization(directory):
             problem = (
-                f"{stack.path} has a kustomization, which lists its own files: leave recursive out"
+                f"{stack.path} has a kustomization, which lists its own files: remove this option"
             )
             return [FileProblem("options.recursive", problem)] if target.recursive else []
         if target.recursive and stack.path == ".":
-            problem = "would read every file of the repo: give the stack a directory"
+            problem = "would read every file of the repo: move the manifests to a subdirectory"
             return [FileProblem("options.recursive", problem)]
 
         problems = _check_nested_kustomizations(stack, directory) if target.recursive else []
@@ -103,13 +103,13 @@ def check_file_stack(stack: Stack, root: Path) -> list[FileProblem]:
     path = root / stack.path
     target = KubectlTarget.from_stack(stack)
     if path.name in _KUSTOMIZATION_NAMES:
-        problem = f"names a kustomization: write its directory, `{Path(stack.path).parent}`"
+        problem = f"is a kustomization file: use its directory, `{Path(stack.path).parent}`"
         return [FileProblem("path", problem)]
     if not path.exists():
         problem = f"there is no such file or directory: fix the path, {_ALLOW_EMPTY_HINT}"
         return [] if target.allow_empty else [FileProblem("path", problem)]
     if target.recursive:
-        problem = f"{stack.path} is a single file: leave recursive out"
+        problem = f"{stack.path} is a single file: remove this option"
         return [FileProblem("options.recursive", problem)]
 
     file_problem = find_file_problem(path, root)
@@ -125,8 +125,8 @@ def _check_nested_kustomizations(stack: Stack, directory: Path) -> list[FileProb
     problems = []
     for name in sort_by_code_unit(kustomizations):
         problem = (
-            f"{stack.path}/{name} is a kustomization, which kubectl -R reads as a manifest: make "
-            "it a stack"
+            f"{stack.path}/{name} is a kustomization, which kubectl -R would read as a manifest: "
+            "make its directory a separate stack"
         )
         problems.append(FileProblem("options.recursive", problem))
     return problems
@@ -136,7 +136,7 @@ def _check_manifest_files(stack: Stack, root: Path, target: KubectlTarget) -> li
     directory = root / stack.path
     names = list_manifest_names(directory, root, recursive=target.recursive)
     if not names and not target.allow_empty:
-        scope = "and below " if target.recursive else ""
+        scope = "(with its subdirectories) " if target.recursive else ""
         problem = (
             f"{stack.path} {scope}has no kustomization and no manifest (*.yaml, *.yml or *.json)"
         )

@@ -75,7 +75,12 @@ def render(workplace: Workplace, commands: Commands) -> Rendered:
     except OSError as error:
         path = workplace.stack.path
         what = f"{path} can't be read ({error.strerror})"
-        reason = Reason("preparation-failed", what, "Check that it is there.", names={"path": path})
+        reason = Reason(
+            "preparation-failed",
+            what,
+            "Check that it exists and is readable.",
+            names={"path": path},
+        )
         raise StepFailed(reason) from None
 
     _check_no_duplicates(rendered.manifests, commands.target.namespace)
@@ -246,10 +251,10 @@ def _check_identities(manifests: Iterable[Manifest]) -> None:
         if manifest.has_identity:
             continue
         if manifest.has_generated_name:
-            defect = "has a generateName and no name, which no apply takes"
+            defect = "has only a generateName, which kubectl apply does not accept"
         else:
             defect = "lacks one of them"
-        problem = f"an object needs its apiVersion, kind and name: this {defect}"
+        problem = f"an object needs its apiVersion, kind and name: this one {defect}"
         raise RefusedManifest(manifest.file, manifest.line, problem)
 
 
@@ -260,18 +265,18 @@ def _accept_empty_set(workplace: Workplace, target: KubectlTarget, rendered: Ren
         raise _empty_set_error(
             path,
             f"{path} contains no objects",
-            "If that is meant, set allowEmpty: true; with prune, everything the stack deployed "
-            "is then deleted.",
+            "If that is intended, set allowEmpty: true. With prune, a deploy then deletes "
+            "everything that the stack deployed.",
         )
     if rendered.empty_files or find_kustomization(directory):
         return rendered
     _check_complete_checkout(directory, path)
 
-    cause = f"{path} holds no manifest" if directory.exists() else f"{path} is not there"
+    cause = f"{path} contains no manifest" if directory.exists() else f"{path} does not exist"
     if path != "." and list_manifest_files(directory, workplace.root, recursive=True):
         cause += " (those in its subdirectories are read only with recursive: true)"
     if target.prune:
-        effect = "a deploy prunes what it had"
+        effect = "a deploy deletes everything that it deployed before"
     else:
         effect = "without prune, what it deployed stays in the cluster"
     return replace(rendered, notes=(f"{cause}, so the stack is empty (allowEmpty): {effect}",))

@@ -146,7 +146,7 @@ def _find_caveat(
         return "it has no managed fields, so it is unknown who changed it"
     if stack_entry and stack_entry.api_version != live.api_version:
         return (
-            "the manifests last applied it in another API version, so it is unknown what changed "
+            "the stack last applied it in another API version, so it is unknown what changed "
             "outside the code"
         )
 
@@ -155,7 +155,7 @@ def _find_caveat(
     )
     if managers:
         return (
-            f"{', '.join(managers)} owns fields of it in another API version than "
+            f"{', '.join(managers)} owns some of its fields in an API version other than "
             f"{live.api_version}, so it is unknown whether they drifted"
         )
     return None

@@ -159,8 +159,8 @@ def _find_conflict(kubectl: Kubectl, objects: Iterable[ObjectClaims]) -> Reason 
         "tool-error",
         "another field manager owns fields that the deploy would change: "
         f"{describe_fields(conflicts)}",
-        f"To take it back, {repair}, or set forceConflicts: true. To leave it to them, list it in "
-        "ignoreDifferences or take it out of the manifests.",
+        f"To overwrite them, {repair}, or set forceConflicts: true. To leave them to that "
+        "manager, list them in ignoreDifferences or remove them from the manifests.",
         detail="conflict",
         names=conflict_names(conflicts),
     )
@@ -222,8 +222,8 @@ def _respelling_notes(
             if entry in entries_on_row or entry.is_applied_by(manager) or is_user_command(entry):
                 continue
             note = (
-                f"a deploy takes from {entry.manager} what the manifest only spells differently; "
-                "the value stays"
+                f"a deploy takes over fields from {entry.manager} because the manifest spells "
+                "their values differently; the values stay the same"
             )
             addresses_by_note.setdefault(note, []).append(pair.address)
     return tuple(format_grouped_notes(addresses_by_note))

@@ -49,7 +49,7 @@ def check_no_new_writes(
     names = join_names(addresses)
     reason = Reason(
         "preparation-failed",
-        f"someone wrote to {names} after the preview, and this deploy would overwrite that",
+        f"someone wrote to {names} after the preview, and this deploy would overwrite their change",
         "Preview again.",
         names={"objects": names},
     )

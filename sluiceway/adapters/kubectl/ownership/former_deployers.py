@@ -46,8 +46,9 @@ def complete_takeover(kubectl: Kubectl, pairs: Iterable[Pair]) -> list[str]:
         patch_managed_fields(kubectl, manifests, lambda live: without_shared_fields(live, manager))
     except StepFailed as error:
         note = (
-            f"the takeover is not complete ({error.reason.what}). Deploy again before you take a "
-            "field out of the manifests: the former deployer would keep it"
+            f"the takeover is not complete ({error.reason.what}). Deploy again before you remove "
+            "a field from the manifests, or the field will stay in the cluster with its previous "
+            "owner"
         )
         return [note]
     return []

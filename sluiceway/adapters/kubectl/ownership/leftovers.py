@@ -159,7 +159,7 @@ class _OwnershipInspector:
             stay, pronoun = ("stays", "it") if count == 1 else ("stay", "them")
             yield (
                 f"{format_count(count, 'key')} that the manifest no longer sets {stay} in the "
-                f"cluster: no deploy removes what was written as stringData. Take {pronoun} out "
+                f"cluster: no deploy removes what was written as stringData. Remove {pronoun} "
                 "with `kubectl edit secret`"
             )
 

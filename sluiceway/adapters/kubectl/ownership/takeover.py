@@ -98,16 +98,16 @@ def _helm_release_notes(workplace: Workplace, objects: Sequence[LiveObject]) -> 
         stack_id = stack_ids.get((name, namespace))
         if stack_id is None:
             yield (
-                f"the Helm release {namespace}/{name} still lists what is taken over from it, and "
-                "`helm uninstall` would delete that. To make Helm forget the release and keep "
-                f"its objects: `kubectl delete secret --namespace={namespace} "
+                f"the Helm release {namespace}/{name} still lists the objects that this stack "
+                "takes over, so `helm uninstall` would delete them. To make Helm forget the "
+                f"release and keep its objects: `kubectl delete secret --namespace={namespace} "
                 f"--selector=owner=helm,name={name}`"
             )
         elif (name, namespace) in releases_that_delete:
             yield (
-                f"what is taken over comes from the release of the stack {stack_id}. Take it out "
-                f"of that chart: the preview of {stack_id} then gives the command that sets "
-                f"{RESOURCE_POLICY}=keep, so that helm leaves it"
+                f"this stack takes over objects from the release of the stack {stack_id}. Remove "
+                f"them from that chart. The preview of {stack_id} then shows the command that "
+                f"sets {RESOURCE_POLICY}=keep, so that helm does not delete them"
             )
 
 

@@ -78,8 +78,8 @@ def find_clashes(kubectl: Kubectl, refusal: Reason) -> Clashes | None:
             return None
         addresses = join_names([diff.address for _, diff in clashing])
         next_step = (
-            f"No apply can undo what was changed by hand in {addresses}: put it back with "
-            "`kubectl edit`, or copy the change to the manifests."
+            f"No apply can undo the manual change to {addresses}: revert it with `kubectl edit`, "
+            "or copy the change to the manifests."
         )
         blocker = replace(refusal, next_step=next_step)
 

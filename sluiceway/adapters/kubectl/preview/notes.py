@@ -38,8 +38,8 @@ def collect_notes(saved: SavedSet, pairing: Pairing) -> Iterator[str]:
         yield from saved.pruning.notes
     if saved.deletes and (empty_files := join_names(saved.rendered.empty_files)):
         yield (
-            f"{empty_files}: empty, with no object in it. If that is a mistake, note that this "
-            "row deletes the objects that were there"
+            f"{empty_files}: no objects found. Check that this is intended, because this row "
+            "deletes any objects that were declared there"
         )
     yield from pairing.readings.notes
 
@@ -108,7 +108,7 @@ def assess_upkeep(
         inventory_differs and saved.pruning is not None and saved.pruning.is_inventory_incomplete
     )
     if is_inventory_outdated and not ownership.changes:
-        notes.append(f"the stack's inventory is behind: {deploy_phrase} brings it up to date")
+        notes.append(f"the stack's inventory is out of date: {deploy_phrase} updates it")
     return Upkeep(lacks_ownership or is_inventory_outdated, notes)
 
 
@@ -128,15 +128,15 @@ def assess_workloads(saved: SavedSet, pairing: Pairing, *, is_deploy: bool) -> W
     if causes and not is_deploy:
         notes.append(f"not running: {causes}")
         if saved.deletes:
-            notes.append(f"the deletes come after the wait. {NO_WAIT_ADVICE}")
+            notes.append(f"objects are deleted only after the wait. {NO_WAIT_ADVICE}")
     return WorkloadStatus(are_running=not causes and not is_any_missing, notes=notes)
 
 
 def _describe_ongoing_deletion(live: LiveObject) -> str:
-    state = f"{live.address} is being deleted since {live.deletion_time}"
+    state = f"{live.address} has been terminating since {live.deletion_time}"
     if live.finalizers:
         state += f" and waits for its finalizers ({', '.join(live.finalizers)})"
     return (
-        f"{state}; no deploy can take that back, and the first one after it is gone creates it "
-        "again"
+        f"{state}; a deploy can't stop the deletion, but the first deploy after it creates the "
+        "object again"
     )

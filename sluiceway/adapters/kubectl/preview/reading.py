@@ -49,8 +49,8 @@ def read_until_stable(kubectl: Kubectl) -> ClusterReadings:
         readings = _reread_objects(kubectl, readings, raced_addresses) or _diff_and_get(kubectl)
 
     notes = [
-        f"{address} was written by someone else while the preview ran, {1 + MAX_RACE_RETRIES} "
-        "times: their change may appear on this row"
+        f"{address} was written by someone else during all {1 + MAX_RACE_RETRIES} attempts to "
+        "preview it: their change may appear on this row"
         for address in readings.find_raced_addresses()
     ]
     return replace(readings, notes=tuple(notes))

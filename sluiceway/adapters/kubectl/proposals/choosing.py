@@ -23,7 +23,7 @@ def choose_stacks(object_sets: list[ObjectSet], documented: DocumentedPaths) -> 
     left_out = {}
     for candidate in object_sets:
         if candidate.left_out or not (candidate.objects or candidate.has_remote_base):
-            left_out[candidate.path] = candidate.left_out or "no objects that can be read"
+            left_out[candidate.path] = candidate.left_out or "no readable objects"
 
     candidates = [candidate for candidate in object_sets if candidate.path not in left_out]
     selection = _Selection()
@@ -134,7 +134,9 @@ def _build_proposal(stack: ObjectSet, selection: _Selection) -> Proposal:
     providers = selection.find_providers(stack)
     doubts = list(stack.doubts)
     if overlap := selection.find_overlap(stack):
-        doubts.append(f"shares objects with {overlap}: on one cluster, keep one of the two")
+        doubts.append(
+            f"shares objects with {overlap}: if both go to the same cluster, keep only one"
+        )
     if unmet := stack.requires - providers.keys():
         doubts.append(f"needs {', '.join(sorted(unmet))} in the cluster")
 
@@ -152,25 +154,24 @@ def _build_proposal(stack: ObjectSet, selection: _Selection) -> Proposal:
 def _explain_options(stack: ObjectSet) -> tuple[str, ...]:
     comments = [
         (
-            "prune: an object that you take out of the files shows as a delete, and the deploy "
-            "deletes it."
+            "prune: if you remove an object from the manifests, the preview shows a delete and "
+            "the deploy deletes it."
         ),
         (
-            "forceConflicts: a deploy puts back what was changed by hand, as `kubectl apply` "
-            "does; the row says by whom."
+            "forceConflicts: a deploy overwrites manual changes, as `kubectl apply` does. The "
+            "preview shows who made them."
         ),
     ]
     if stack.layout is Layout.TREE:
         comments.append("recursive: the subdirectories belong to the stack too.")
     if stack.environment:
         comments.append(
-            "context: add it to a kubectl stack that belongs on another cluster than your "
-            "current one."
+            "context: add this option if a kubectl stack does not deploy to your current cluster."
         )
     built_in_objects = [obj for obj in stack.objects if is_built_in(obj.group)]
     if any(obj.may_be_namespaced and not obj.namespace for obj in built_in_objects):
         comments.append(
-            "namespace: add it where you run `kubectl apply -n`; else objects that name none go "
-            "into your context's."
+            "namespace: add this option if you use `kubectl apply -n`. Otherwise, objects without "
+            "a namespace go to your context's namespace."
         )
     return tuple(comments)

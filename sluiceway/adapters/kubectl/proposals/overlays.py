@@ -95,7 +95,7 @@ class Kustomizations:
         objects = [_transform(obj, kustomization) for source in sources for obj in source.objects]
         left_out = next((source.left_out for source in sources if source.left_out), "")
         if kustomization.get("helmCharts"):
-            left_out = "`helmCharts`, which kubectl does not build by itself"
+            left_out = "it uses `helmCharts`, which kubectl does not build by itself"
         self._built[path] = ObjectSet(
             path,
             Layout.KUSTOMIZATION,

@@ -16,9 +16,9 @@ from sluiceway.adapters.layout import (
     split_words,
 )
 
-_DUPLICATE_REASON = "one object is declared twice in it"
+_DUPLICATE_REASON = "it declares the same object twice"
 _SHARED_FILE_DOUBT = (
-    "the environments beside it seem to share this file: declare it once for each, with a `name`"
+    "several environments seem to share this file: declare one stack for each, with its own `name`"
 )
 
 _EXAMPLE_SUFFIXES = frozenset({"example", "sample", "template", "tmpl", "dist"})
@@ -90,7 +90,7 @@ def _combine(path: str, layout: Layout, files: list[ObjectSet]) -> ObjectSet:
         left_out = f"{PurePosixPath(broken_file.path).name} {broken_file.left_out}"
 
     doubts = [
-        f"this deploys {file.path}: if that is only an example, let its name end in .example"
+        f"this deploys {file.path}: if that is only an example, add .example to the end of its name"
         for file in files
         if file.objects and _looks_like_example(file.path)
     ]
@@ -198,7 +198,7 @@ def _split_into_files(directory: ObjectSet, manifests: list[ObjectSet]) -> list[
         if file.left_out or _is_installer(file) or suits_every_variant:
             object_sets.append(file)
         else:
-            reason = "single parts in a directory that can't be applied as a whole"
+            reason = "individual files in a directory that can't be applied as a whole"
             object_sets.append(replace(file, left_out=reason))
     return object_sets
 

@@ -133,7 +133,7 @@ def _check_against_forecast(diff: DryRunDiff, split: Split) -> None:
             "preparation-failed",
             f"Now that the cluster can check {diff.address}, it would change more than the row "
             f"showed: {fields}",
-            "Preview again: the row has all of it now.",
+            "Preview again: the row will now show all changes.",
             names={"object": diff.address, "field": fields},
         )
         raise StepFailed(reason)

@@ -31,7 +31,7 @@ def find_schema_error(
     unstored = crd.undeclared_fields(LiveObject(manifest.tree), definition, storage_version)
     if fields := _format_paths(unstored):
         problem = (
-            f"would lose {fields}: it is stored as {storage_version}, which does not declare that"
+            f"would lose {fields}: it is stored as {storage_version}, whose schema lacks that field"
         )
         next_step = f"Declare it there too, or give {manifest.api_version} storage: true."
         return _manifest_error(manifest, problem, next_step, field=fields)
@@ -42,7 +42,9 @@ def find_schema_error(
             f"has {fields} in the cluster with the old type, and can't be applied once its "
             "definition has the new one"
         )
-        next_step = "Deploy the object without that field first, or give the new one another name."
+        next_step = (
+            "Deploy the object without that field first, or give the new field a different name."
+        )
         return _manifest_error(manifest, problem, next_step, field=fields)
     return None
 
@@ -58,9 +60,7 @@ def check_namespaces(
         if not namespace:
             continue
         if stack_namespace and namespace != stack_namespace:
-            problem = (
-                f"names the namespace {namespace}, and the stack's option is {stack_namespace}"
-            )
+            problem = f"names the namespace {namespace}, but options.namespace is {stack_namespace}"
             next_step = ERRORS["other-namespace"].format_next_step()
             names = {"found": namespace, "namespace": stack_namespace}
             raise StepFailed(_manifest_error(manifest, problem, next_step, **names))
@@ -80,7 +80,7 @@ def _check_namespaces_exist(kubectl: Kubectl, manifest_by_namespace: dict[str, M
     if namespace := min(manifest_by_namespace.keys() - existing, default=None):
         reason = _manifest_error(
             manifest_by_namespace[namespace],
-            f"goes to the namespace {namespace}, which is not there",
+            f"goes to the namespace {namespace}, which does not exist",
             ERRORS["namespace-missing"].format_next_step(),
             namespace=namespace,
         )
@@ -97,11 +97,12 @@ def _find_manifest_error(manifest: Manifest, definition: LiveObject) -> Reason |
             f"has the field {fields}, which its CustomResourceDefinition in this stack does not "
             "declare"
         )
-        next_step = "Take the field out, or correct its name."
+        next_step = "Remove the field, or correct its name."
         return _manifest_error(manifest, problem, next_step, field=fields)
     if fields := _format_paths(crd.mistyped_fields(declared, definition, manifest.api_version)):
         problem = (
-            f"has another type in {fields} than its CustomResourceDefinition in this stack declares"
+            f"has a different type in {fields} than its CustomResourceDefinition in this stack "
+            "declares"
         )
         next_step = ERRORS["wrong-type-of-field"].format_next_step()
         return _manifest_error(manifest, problem, next_step, field=fields)

@@ -151,37 +151,37 @@ lists_that_kubectl_would_not_read_whole:
     kind: ConfigMap
     metadata: {name: a}
     items: []
-  problem: applies nothing
+  problem: does not apply it
 - content: |
     apiVersion: v1
     kind: List
     items: [1]
-  problem: no object
+  problem: not an object
 - content: |
     apiVersion: v1
     kind: List
     items: [null]
-  problem: no object
+  problem: not an object
 - content: |
     apiVersion: v1
     kind: List
     items: [[]]
-  problem: no object
+  problem: not an object
 - content: |
     apiVersion: v1
     kind: ConfigMap
     metadata: {name: a}
     items: null
-  problem: no list
+  problem: not a list
 - content: |
     apiVersion: v1
     kind: ConfigMap
     metadata: {name: a}
     items: {a: 1}
-  problem: no list
+  problem: not a list
 - content: |
     apiVersion: v1
     kind: ConfigMap
     metadata: {name: a}
     items: x
-  problem: no list
+  problem: not a list

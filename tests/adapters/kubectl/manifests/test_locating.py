@@ -57,7 +57,7 @@ def test_an_annotation_that_is_no_text_is_found_though_kubectl_names_no_object()
         (
             'error: the namespace from the provided object "other" does not match the namespace "shop".',
             manifest(namespace="other"),
-            "an object names the namespace other, and the stack's option is shop",
+            "an object names the namespace other, but options.namespace is shop",
         ),
         (
             "Error from server (BadRequest): metadata.managedFields must be nil",
@@ -80,9 +80,9 @@ def test_a_conflict_about_an_annotation_is_left_as_it_is() -> None:
 @pytest.mark.parametrize(
     ("text", "said"),
     [
-        ("kind: ConfigMap\nmetadata: {name: a}\n", "this lacks one of them"),
-        ("apiVersion: v1\nkind: ConfigMap\n", "this lacks one of them"),
-        ("apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: a-}\n", "has a generateName and no name"),
+        ("kind: ConfigMap\nmetadata: {name: a}\n", "this one lacks one of them"),
+        ("apiVersion: v1\nkind: ConfigMap\n", "this one lacks one of them"),
+        ("apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: a-}\n", "has only a generateName"),
     ],
 )
 def test_an_object_that_no_apply_takes_is_refused_with_its_place(

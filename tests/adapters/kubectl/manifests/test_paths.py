@@ -56,8 +56,8 @@ def test_a_file_is_read_whatever_its_name_and_nothing_beside_it(tmp_path: Path, 
 @pytest.mark.parametrize(
     ("path", "options", "said"),
     [
-        ("web/kustomization.yaml", {}, "write its directory, `web`"),
-        ("web/a.yaml", {"recursive": True}, "leave recursive out"),
+        ("web/kustomization.yaml", {}, "use its directory, `web`"),
+        ("web/a.yaml", {"recursive": True}, "remove this option"),
         ("out.yaml", {}, "leads out of the repo"),
         ("pipe.yaml", {}, "not a regular file"),
         ("gone", {}, "allowEmpty: true"),
@@ -81,10 +81,10 @@ def test_a_path_that_is_refused(tmp_path: Path, path: str, options: dict[str, bo
 @pytest.mark.parametrize(
     ("path", "found"),
     [
-        ("gone/deep", "is not there"),
-        ("bare/gone.yaml", "is not there"),
-        ("bare", "holds no manifest"),
-        ("web", "holds no manifest (those in its subdirectories are read only with recursive: true)"),
+        ("gone/deep", "does not exist"),
+        ("bare/gone.yaml", "does not exist"),
+        ("bare", "contains no manifest"),
+        ("web", "contains no manifest (those in its subdirectories are read only with recursive: true)"),
     ],
 )
 def test_a_stack_without_files_says_why_it_is_empty(tmp_path: Path, path: str, found: str) -> None:

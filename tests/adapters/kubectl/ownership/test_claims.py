@@ -272,7 +272,7 @@ def test_an_entry_of_another_version_is_a_note_beside_what_can_be_told() -> None
     found = updated(sides(scaled(applied(), old, new), spec={"replicas": 1, "paused": True}), OWN)
     assert keys(found) == ("spec.replicas",)
     assert "old" in str(found.note)
-    assert "another API version" in str(found.note)
+    assert "an API version other than" in str(found.note)
     alone = updated(sides(scaled(applied(), old), spec={"replicas": 1, "paused": True}), OWN)
     assert (alone.change, alone.note) == (None, found.note)
 

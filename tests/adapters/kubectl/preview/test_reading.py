@@ -222,7 +222,7 @@ def test_it_is_taken_again_at_most_three_times_and_then_a_note_names_the_object(
     result = taken(answers)
     assert answers.asked.count("diff") == 1 + MAX_RACE_RETRIES == 4
     (note,) = result.notes
-    assert note.startswith("ConfigMap/t/a was written by someone else while the preview ran")
+    assert note.startswith("ConfigMap/t/a was written by someone else during all 4 attempts")
 
 
 def test_a_failure_while_it_is_taken_again_is_the_result() -> None:
