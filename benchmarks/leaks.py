@@ -358,7 +358,8 @@ BUGS = {
     },
     "helm": {
         "preview": (
-            *_SHARED, f"{_H}.preview.readings:_with_render", f"{_H}.preview.readings:compare", f"{_H}.preview.row:merge_changes",
+            *_SHARED, f"{_H}.preview.readings:_with_render", f"{_H}.preview.readings:compare",
+            f"{_H}.preview.row:merge_changes",
             f"{_H}.client:find_secret_values", f"{_H}.client:find_values_to_mask", f"{_H}.client:parse_manifests",
         ),
         "drift": (f"{_H}.drift:_read_diffs", f"{_H}.drift:find_drift", f"{_H}.diff_plugin.three_way:_index_by_address"),

@@ -222,7 +222,7 @@ ISSUES = {
     "issue-in-sync": Issue("A row in sync", "A row without a box that has nothing but the stack's id, app.", _in_sync),
     "issue-last-failed": Issue(
         "A row after a failed deploy",
-        "A pending row with an empty box: charts/web, 2 updates. Below it stands in bold that the last deploy failed, "
+        "A pending row with an empty box: charts/web, 2 updates. Below it, bold text says that the last deploy failed, "
         "when, with a link to its run, and why: a field of the Deployment can't be changed in place.",
         _last_failed,
     ),
