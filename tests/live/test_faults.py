@@ -59,7 +59,7 @@ def test_after_a_fault_all_holds(stage: KubectlStage, fault: str, step: tuple[st
         (deployed, LAST_LOOK, "another deploy of the stack ran"),
         # It changed nothing, and so left no trace.
         (stated_again, LAST_LOOK, "another deploy of the stack ran"),
-        (handed_over, LAST_LOOK, "holds it"),
+        (handed_over, LAST_LOOK, "uses it"),
         # There was no inventory yet whose version could be asked for.
         (first, FIRST_WRITE, "another deploy of the stack ran"),
         (first, ("apply 1", 5), "another deploy of the stack ran"),
