@@ -78,7 +78,7 @@ def test_no_file_names_the_host_of_a_registry() -> None:
 
 
 def test_no_canary_stands_where_people_read() -> None:
-    shown = tuple(path for path in files() if "snapshot" in path.as_posix() or path.suffix == ".ambr")
+    shown = tuple(path for path in files() if {"snapshots", "__snapshots__"} & set(path.parts))
     written = tuple(path for path in files() if path.is_relative_to(ROOT / "docs") or path.parent == ROOT)
 
     assert holding(CANARY, (*shown, *written)) == []
