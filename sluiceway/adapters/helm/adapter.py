@@ -117,6 +117,7 @@ class HelmAdapter(BuiltInAdapter):
 
     @returns_failure
     def chance(self, place: Workplace, plan: Plan) -> None:
+        """Fail if another render of the chart differs from the one in ``plan``."""
         from sluiceway.adapters.helm.deploy.preflight import check_render_is_stable
         from sluiceway.adapters.helm.preview.plan import HelmPlan
 

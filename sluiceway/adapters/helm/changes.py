@@ -40,7 +40,7 @@ def _merge_updates(first: Change, second: Change) -> Change:
 
 
 def _merge_edits(first: Sequence[Edit], second: Sequence[Edit]) -> tuple[Edit, ...]:
-    """Return all edits. Of two at the same path, keep the second, with the keys of both."""
+    """Return all edits. If two have the same path, the second is kept and gets the keys of both."""
     first_keys = {edit.path: edit.keys for edit in first}
     second_paths = {edit.path for edit in second}
 
@@ -79,7 +79,7 @@ def subtract_edits(changes: Iterable[Change], known: Iterable[Change]) -> list[C
         explained -= _find_restored_items(change.edits, known_edits)
 
         edits = tuple(edit for edit in change.edits if edit not in explained)
-        keys = _keys_without_edits(change) | _keys_of(edits)
+        keys = _keys_without_edits(change) | _collect_keys(edits)
         if keys or change.op != "update":
             remaining.append(replace(change, changed_keys=sorted_unique(keys), edits=edits))
     return remaining
@@ -124,7 +124,7 @@ def _restrict_owner(entries: Sequence[Holder], change: Change) -> Holder:
 
     unexplained_keys = _keys_without_edits(change)
     keys = {key for entry in entries for key in entry.keys if is_within(key, unexplained_keys)}
-    return replace(entries[0], keys=sorted_unique(keys | _keys_of(edits)), edits=edits)
+    return replace(entries[0], keys=sorted_unique(keys | _collect_keys(edits)), edits=edits)
 
 
 def _find_overlapping_edits(edits: Iterable[Edit], others: Sequence[Edit]) -> tuple[Edit, ...]:
@@ -152,8 +152,8 @@ def _find_restored_items(edits: Iterable[Edit], known_edits: Sequence[Edit]) -> 
 
 
 def _keys_without_edits(change: Change) -> set[str]:
-    return set(change.changed_keys) - _keys_of(change.edits)
+    return set(change.changed_keys) - _collect_keys(change.edits)
 
 
-def _keys_of(edits: Iterable[Edit]) -> set[str]:
+def _collect_keys(edits: Iterable[Edit]) -> set[str]:
     return {key for edit in edits for key in edit.keys}

@@ -26,7 +26,7 @@ INSTALL_PLUGIN = (
 )
 
 NO_VERIFY_FLAG = "--verify=false"
-"""Helm 4 wants a plugin's signature, and a git repository has none. Helm 3 lacks this flag."""
+"""Helm 4 requires a plugin's signature, and a git repository has none. Helm 3 lacks this flag."""
 
 PLUGIN_VARIABLES = ("HELM_DIFF_*", "HELM_DEBUG")
 """Environment variables that change which diff the plugin computes, or add text to it."""
@@ -35,7 +35,7 @@ RELEASE_NOT_FOUND = "Error: release: not found"
 KUBE_VERSION_ERROR = "Error: chart requires kubeVersion: "
 
 CRDS_CREATED = "Error: INSTALLATION FAILED: execution error at (kinds/templates/end.yaml:1:3): made"
-"""The helper chart that creates CRDs then fails on purpose, so that no release is stored."""
+"""The helper chart fails on purpose after it has created the CRDs, so that no release is stored."""
 
 _CRDS_WARNING = 'level=WARN msg="This chart or one of its subcharts contains CRDs.*'
 """Helm 4 logs this for every render of such a chart."""
@@ -58,7 +58,7 @@ RELEASE_TEMPLATE = _STATE_TEMPLATE + _VALUE_KEYS_TEMPLATE + _MANIFESTS_TEMPLATE
 """Prints a line with a release's status, revision and value keys, then its manifest and hooks."""
 
 _GO_TUNING = {"GOGC": "400"}
-"""Helm and its plugin are short-lived, and by default spend much of that time on garbage."""
+"""Helm and its plugin are short-lived, and by default spend much time collecting garbage."""
 
 _API_VERSIONS_PER_FLAG = 200
 """The operating system limits the length of a single argument."""
@@ -172,7 +172,10 @@ class Commands:
         return self._helm("version", "--short")
 
     def short_version_for_listing(self) -> Command:
-        """Do the same before listing objects. A replay must not mistake it for a preview's."""
+        """Get helm's version before listing objects.
+
+        The flag is spelled differently so that a replay doesn't confuse it with ``short_version``.
+        """
         return self._helm("version", "--short=true")
 
     def version(self) -> Command:

@@ -62,8 +62,8 @@ def compare(
 ) -> list[ManifestDiff]:
     """Return a diff for each object on either side.
 
-    Test hooks are left out, because no deploy runs them. Of two objects with one key, the last
-    counts.
+    Test hooks are left out, because no deploy runs them. If two objects have the same key, the
+    last one is compared.
     """
     stored = list(stored)
     rendered = list(rendered)
@@ -242,7 +242,7 @@ def _shorten_path(path: Path, before: Any, after: Any) -> Path:
 
 
 def _merge_by_address(diffs: Iterable[ManifestDiff]) -> Iterable[ManifestDiff]:
-    """Merge the diffs of a hook and a plain object with the same name. The plain one leads."""
+    """Merge the diff of a hook into that of a plain object with the same name."""
     merged: dict[str, ManifestDiff] = {}
     for diff in diffs:
         first = merged.setdefault(diff.address, diff)

@@ -1,8 +1,8 @@
 """Checks a release for drift: changes that were made outside the code.
 
-The diff plugin's three-way diff shows what a deploy would change in the live objects. Whatever
-the code doesn't explain of that is drift. The plugin misses some drift and invents some, so its
-result is corrected with our own forecast from the live objects.
+The diff plugin's three-way diff shows what a deploy would change in the live objects. Every such
+change that the code doesn't explain is drift. The plugin misses some drift and reports some that
+doesn't exist, so its result is corrected with our own forecast from the live objects.
 """
 
 from collections.abc import Iterable, Iterator, Sequence

@@ -39,27 +39,27 @@ UndoState = Literal[
 """What helm reports about its attempt to undo a failed deploy."""
 
 
-class _Aftermath(NamedTuple):
-    """What a reason says about an ``UndoState``."""
+class _UndoText(NamedTuple):
+    """The text that an ``UndoState`` adds to a reason."""
 
     description: str
     next_step: str = ""
     """Set if helm could not undo the deploy."""
 
 
-_AFTERMATHS: dict[UndoState | None, _Aftermath] = {
-    None: _Aftermath(""),
-    "rolled-back": _Aftermath("; the release was rolled back"),
-    "uninstalled": _Aftermath("; the release was uninstalled"),
-    "rollback-failed": _Aftermath(
+_UNDO_TEXTS: dict[UndoState | None, _UndoText] = {
+    None: _UndoText(""),
+    "rolled-back": _UndoText("; the release was rolled back"),
+    "uninstalled": _UndoText("; the release was uninstalled"),
+    "rollback-failed": _UndoText(
         "; the rollback failed too",
         "Then preview again to see how to continue.",
     ),
-    "uninstall-failed": _Aftermath(
+    "uninstall-failed": _UndoText(
         "; uninstalling the release failed too",
         "Then preview again to see what is left and how to continue.",
     ),
-    "nothing-to-go-back-to": _Aftermath(
+    "nothing-to-go-back-to": _UndoText(
         "; no revision was ever deployed, so there was none to roll back to",
         "Then deploy again.",
     ),
@@ -74,7 +74,7 @@ _PLUGIN_EXITED = r'(?m)^Error: plugin "diff" exited with error\s*\Z'
 _PLUGIN_NOT_EXECUTABLE = r"(?m)Error: fork/exec [^\n]*: (?P<cause>[a-z ]{1,60})$"
 
 _PLUGIN_FATAL_LOG = r"(?m)^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d (?!Error: Found duplicate key )"
-"""The start of the diff plugin's last words. A whole manifest may follow."""
+"""The start of the diff plugin's fatal error. A whole manifest may follow."""
 
 _PLUGIN_HELM_FAILED = (
     rf"Failed to (?:render chart|get release {NAME} in namespace {NAME}): "
@@ -87,7 +87,7 @@ _ONE_LINE_LOG = (
     r"WARNING: Kubernetes configuration file |Flag --|"
     r"\d{4}/\d\d/\d\d \d\d:\d\d:\d\d Error: Found duplicate key |\Z"
 )
-"""The start of a log entry that has only one line. Helm 3 logs multi-line values in others."""
+"""The start of a log entry that has only one line. Other entries can quote multi-line values."""
 
 _CONFLICT_HEADER = (
     rf"conflict occurred while applying object (?:{NAME})?/(?:(?P<object>{NAME})|[^\s]{{1,300}}) "
@@ -247,14 +247,14 @@ def _explain_error(outcome: Outcome, action: str, stack_names: Mapping[str, str]
         next_step = "Fix the error that the job log shows."
 
     detail = match.entry.detail if match else None
-    aftermath = _AFTERMATHS[error.undo_state]
-    if aftermath.next_step:
+    undo_text = _UNDO_TEXTS[error.undo_state]
+    if undo_text.next_step:
         # The next step for a conflict is a repair, which deploys the whole release anyway.
         if detail != "conflict":
-            next_step += f" {aftermath.next_step}"
+            next_step += f" {undo_text.next_step}"
         detail = "rollback-failed"
 
-    description = f"{_describe_location(error)}{cause}{aftermath.description}"
+    description = f"{_describe_location(error)}{cause}{undo_text.description}"
     return Reason(
         "tool-error",
         f"{action} exited with code {outcome.exit_code}: {description}",

@@ -71,8 +71,8 @@ def set_up_post_renderer(
     if is_helm_3:
         return PostRenderer(("--post-renderer=/bin/sh", f"--post-renderer-args={plugin}/run.sh"))
 
-    # Other plugins may be needed to fetch a remote chart, or for the diff, which is never
-    # server-side.
+    # The user's plugins are needed to fetch a remote chart and to run the diff. The diff never sets
+    # `server_side`, so a server-side run with a local chart needs none of them.
     if not (ignored_fields.server_side and client.target.is_local):
         _link_installed_plugins(client, plugins)
     return PostRenderer((f"--post-renderer={_PLUGIN_NAME}",), {"HELM_PLUGINS": str(plugins)})

@@ -30,8 +30,8 @@ BEFORE_HOOK_CREATION = "before-hook-creation"
 HOOK_SUCCEEDED = "hook-succeeded"
 HOOK_FAILED = "hook-failed"
 
-# These replace a random value and the random end of a name. Approvals are digests of them, so
-# their spelling must not change.
+# These placeholders replace a random value and the random end of a name. They go into the digests
+# that users approve, so their spelling must not change.
 RANDOM_VALUE = "(drawn)"
 RANDOM_SUFFIX = "*"
 

@@ -1,6 +1,6 @@
-"""What the Helm preview does differently when it replays a recording of the first release.
+"""What the Helm preview does differently when it replays a recording of Sluiceway's first version.
 
-That release rendered a chart with a plain ``helm template`` and did not ask for helm's version
+That version rendered a chart with a plain ``helm template`` and did not ask for helm's version
 first. This takes more than another command line, so it can't be handled in
 ``recordings/legacy_commands.py``. None of this code runs against a real helm.
 """

@@ -26,7 +26,7 @@ from sluiceway.model.text import join_names
 
 
 def explain_stuck_release(client: HelmClient, history: History, last: Release | None) -> Reason:
-    """Return the reason for a history that blocks upgrades. ``last`` is None if unreadable."""
+    """Explain why helm refuses to upgrade the release. ``last`` is None if it can't be read."""
     target = client.target
     if last is None:
         advice = _advise_forgetting(target, history.last_revision)

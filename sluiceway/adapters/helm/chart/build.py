@@ -54,6 +54,7 @@ def build_charts(
 
     results: dict[str, Path | Failure] = {}
     for stack_id, charts in charts_by_stack.items():
+        # Dependencies come first, so the stack's own chart is the last one.
         own_chart = next(reversed(charts), None)
         if failed_charts := [path for path in failures if path in charts]:
             results[stack_id] = failures[failed_charts[0]]

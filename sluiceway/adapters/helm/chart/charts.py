@@ -49,7 +49,7 @@ class Chart:
     """A chart inside the repo."""
 
     path: str
-    """Its directory, relative to the root and with all links resolved."""
+    """The chart's directory, relative to the root and with all links resolved."""
     name: str
     lists_dependencies: bool
     needs: tuple[str, ...] = ()
@@ -59,7 +59,7 @@ class Chart:
 
 
 def find_stack_charts(stack: Stack, root: Path) -> dict[str, Chart]:
-    """Return ``find_charts`` for the stack's chart, or nothing if that is remote."""
+    """Return the stack's chart and its local dependencies, or nothing if the chart is remote."""
     chart = str(stack.options.get("chart", ""))
     return find_charts(root / stack.path / chart, root) if is_local_chart(chart) else {}
 
@@ -67,8 +67,8 @@ def find_stack_charts(stack: Stack, root: Path) -> dict[str, Chart]:
 def find_charts(directory: Path, root: Path) -> dict[str, Chart]:
     """Return a chart and all local charts that it needs, by path, with dependencies first.
 
-    A chart is left out, and left to helm, if it is unreadable or outside the repo, or if it would
-    close a cycle.
+    A dependency is skipped if it is unreadable, is outside the repo or would close a cycle. Helm
+    handles those itself.
     """
     finished: dict[str, Chart] = {}
     started: dict[str, Chart] = {}

@@ -17,7 +17,7 @@ from sluiceway.yaml_errors import find_fake_space
 
 
 def check_files(stack: Stack, root: Path) -> list[FileProblem]:
-    """Return the problems in a stack's files. An option that is invalid is missing here."""
+    """Return the problems in a stack's files. ``stack.options`` has only the valid options."""
     directory = root / stack.path
     chart = stack.options.get("chart", "")
     if is_local_chart(chart):
@@ -28,7 +28,7 @@ def check_files(stack: Stack, root: Path) -> list[FileProblem]:
     for index, name in enumerate(stack.options.get("valuesFiles", ())):
         file = directory / name
         if error := _check_values_file(file, root):
-            problems.append(_to_problem(f"options.valuesFiles[{index}]", file, root, error))
+            problems.append(_to_file_problem(f"options.valuesFiles[{index}]", file, root, error))
     return problems
 
 
@@ -38,7 +38,7 @@ def _check_local_chart(directory: Path, root: Path) -> Iterator[FileProblem]:
         return
     metadata = read_metadata(directory, root)
     if isinstance(metadata, UnreadableFile):
-        yield _to_problem("options.chart", directory / CHART_FILE, root, metadata)
+        yield _to_file_problem("options.chart", directory / CHART_FILE, root, metadata)
 
 
 def _check_chart_directory(directory: Path, root: Path) -> str | None:
@@ -78,7 +78,7 @@ def _check_values_file(file: Path, root: Path) -> UnreadableFile | None:
     return UnreadableFile.from_cause(cause) if cause else None
 
 
-def _to_problem(key: str, path: Path, root: Path, error: UnreadableFile) -> FileProblem:
+def _to_file_problem(key: str, path: Path, root: Path, error: UnreadableFile) -> FileProblem:
     """Point at the line in the file if there is one, and otherwise at the option."""
     file = relative_to_root(path, root)
     if file is not None and error.line:

@@ -24,7 +24,7 @@ _PACKAGE_SUFFIX = ".tgz"
 
 @dataclass(frozen=True, slots=True)
 class Subchart:
-    """An entry of ``charts``. Helm goes by its ``Chart.yaml``, whatever the file is called."""
+    """An entry of ``charts``. Helm identifies it by its ``Chart.yaml``, not by its file name."""
 
     file: str
     name: str
@@ -32,7 +32,7 @@ class Subchart:
 
     @property
     def is_package(self) -> bool:
-        """A build writes packages. ``helm pull --untar`` and users write directories."""
+        """Whether this is an archive, as a build writes it, and not an unpacked directory."""
         return self.file.endswith(_PACKAGE_SUFFIX)
 
 
@@ -41,13 +41,16 @@ class BuildPlan:
     """What has to change before a chart can be rendered."""
 
     missing: tuple[Dependency, ...]
-    """What has to be fetched or packaged."""
+    """The dependencies that have to be fetched or packaged."""
     stale: frozenset[str]
     """The entries of ``charts`` that must not be rendered."""
 
 
 def plan_build(chart_path: str, root: Path) -> BuildPlan:
-    """Compare a chart's subcharts with its list and its lock file. One that neither names stays."""
+    """Compare a chart's subcharts with its list of dependencies and its lock file.
+
+    A subchart that is in neither of them is kept.
+    """
     directory = root / chart_path
     listed = charts.read_dependencies(directory, root)
     locked = charts.read_locked_dependencies(directory, root)
@@ -129,7 +132,7 @@ def _pin_to_lock(
     if not dependency.is_remote:
         return None
 
-    # A chart can be listed twice with different versions, so the entry at the same index is first.
+    # A chart can be listed twice with different versions, so try the entry at the same index first.
     index = listed.index(dependency)
     for entry in (*locked[index : index + 1], *locked):
         if _has_same_source(entry, dependency) and _allows_version(dependency, entry.version):

@@ -71,7 +71,7 @@ def propose_releases(root: Path) -> list[Proposal]:
     dependencies = _find_dependency_paths(charts_by_path, samples)
 
     left_out = []
-    # Of several charts with the same name and environment, only the first is proposed.
+    # If several charts have the same name and environment, only the first is proposed.
     first_paths: dict[tuple[str, str], str] = {}
     for path in sorted(charts_by_path, key=lambda path: (path in samples, path.count("/"), path)):
         chart = charts_by_path[path].get(relative_to_root(root / path, root) or path)
@@ -136,7 +136,7 @@ def _propose_with_values(
 
     for path, release in releases.items():
         files = _find_values_inside(root, path)
-        # It is clear to which chart the outer files belong only if there is just one.
+        # Files outside the chart are assigned to it only if it is the only chart.
         if real_charts == {path}:
             files |= _select_generic_files(outer_files)
         all_files.update(files)

@@ -26,7 +26,7 @@ _DOCUMENT_SEPARATOR = re.compile(r"^---(?=\s|\Z)", re.MULTILINE)
 
 
 def find_values_to_mask(workplace: Workplace, charts: Mapping[str, Chart]) -> list[str]:
-    """Return the strings and long numbers in the values files, and in each local chart's own.
+    """Return the strings and long numbers in the stack's and the local charts' values files.
 
     The names of the release, its namespace and its chart are left out. So are unreadable files.
     """
@@ -35,6 +35,7 @@ def find_values_to_mask(workplace: Workplace, charts: Mapping[str, Chart]) -> li
     files += [workplace.root / path / VALUES_FILE for path in charts]
 
     public_names = {target.release, target.namespace, target.chart, target.chart.rpartition("/")[2]}
+    # Dependencies come first, so the stack's own chart is the last one.
     if own_chart := next(reversed(list(charts.values())), None):
         public_names.add(own_chart.name)
 

@@ -36,7 +36,10 @@ _MAX_DIFFERENCES_SHOWN = 3
 def read_crds_for_upgrade(
     client: HelmClient, diffs: Iterable[ManifestDiff], mode: RenderMode
 ) -> ChartCrds:
-    """Read the ``crds`` if a custom object changes, or anything in a chart known to have some."""
+    """Read the chart's ``crds`` if they can affect the upgrade.
+
+    They can if a custom object changes, or if anything changes in a local chart that has ``crds``.
+    """
     changed = [diff.manifest.object for diff in diffs if diff.op != "same"]
     has_crds_directory = client.target.is_local and (client.chart_directory / "crds").is_dir()
     if any(has_crds_directory or not is_built_in(obj.group) for obj in changed):
@@ -166,7 +169,10 @@ class CustomKinds:
         return [manifest for manifest in rendered if manifest.is_applied_on(self.event)]
 
     def _check_kinds_are_served(self) -> None:
-        """Check what no render has: helm ignores the kinds of hooks, and of a render to files."""
+        """Refuse an object whose kind the cluster won't serve when helm applies it.
+
+        A render usually fails on such a kind, but not for a hook or when it writes to files.
+        """
         created_first = _index_crds(self.crds_to_create)
         # Only a hook can run late enough to use a CRD from the templates.
         available_to_hooks = created_first | _index_crds(self._applied)
@@ -233,7 +239,7 @@ class CustomKinds:
         raise StepFailed(reason)
 
     def _check_unknown_fields(self, mismatches: Sequence[_SchemaMismatch]) -> None:
-        """Refuse unknown fields in a server-side apply. A patch drops them, which a note says."""
+        """Refuse unknown fields in a server-side apply. A patch drops them, and gets a note."""
         for mismatch in mismatches:
             manifest = mismatch.manifest
             source = manifest.source or "the render"
@@ -278,7 +284,7 @@ class CustomKinds:
             raise StepFailed(reason)
 
     def _outdated_crd_notes(self) -> Iterator[str]:
-        """Describe how the cluster's CRDs differ from the chart's, and will still differ."""
+        """Describe how the cluster's CRDs will still differ from the chart's after the deploy."""
         outdated = []
         descriptions = []
         if self.event == "upgrade":

@@ -51,7 +51,10 @@ class ChartCrds:
         return replace(mode, new_kinds=NewKinds(self.cluster, after))
 
     def find_missing(self, live: ClusterState) -> list[ChartManifest]:
-        """Return what the cluster lacks. A CRD that wasn't read exists if its kind is served."""
+        """Return the CRDs that the cluster lacks.
+
+        A CRD that could not be read is assumed to exist if the cluster serves its kind.
+        """
         served_kinds = self.cluster.kinds
 
         def is_missing(manifest: ChartManifest) -> bool:

@@ -36,7 +36,8 @@ _NO_DOCUMENTS = _DocumentGroup([], [])
 def merge_renders(online: str, before: str, after: str) -> str:
     """Return ``online`` with the changes from ``before`` to ``after``.
 
-    If ``online`` differs from ``before``, it wins. That value came from the cluster, or is random.
+    A value of ``online`` that differs from ``before`` is kept, because it came from the cluster or
+    is random.
     """
     try:
         online_groups, before_groups, after_groups = map(_group_documents, (online, before, after))

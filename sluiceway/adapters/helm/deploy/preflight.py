@@ -87,19 +87,19 @@ def check_cluster(client: HelmClient, plan: HelmPlan, current: ReleaseReadings) 
     forecast = forecast_deploy(client, planned.diffs, current.live, planned.apply_method)
 
     if recreated := _find_recreated_objects(planned, current.live):
-        raise _moved(
+        raise _moved_error(
             "objects that the deploy would delete were recreated since the preview", recreated
         )
 
     # A plan without changes is a repair, whose hooks were approved with the drift check.
     newly_destroyed = _find_destroyed(hook_effects.changes) - _find_destroyed(plan.changes)
     if plan.changes and newly_destroyed:
-        raise _moved(
+        raise _moved_error(
             "a hook would delete objects that did not exist during the preview", newly_destroyed
         )
 
     if other_effects := _list_effects(forecast) ^ _list_effects(plan.forecast):
-        raise _moved(
+        raise _moved_error(
             "the deploy would no longer do what the preview showed, because someone changed these "
             "objects",
             [address for address, _, _ in other_effects],
@@ -143,7 +143,7 @@ def _list_effects(forecast: Forecast) -> set[tuple[str, str, tuple[str, ...]]]:
     return {(change.address, change.op, change.changed_keys) for change in changes}
 
 
-def _moved(what: str, addresses: Iterable[str]) -> StepFailed:
+def _moved_error(what: str, addresses: Iterable[str]) -> StepFailed:
     objects = sorted_unique(addresses)
     reason = Reason(
         "preparation-failed",

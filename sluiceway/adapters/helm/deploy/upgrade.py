@@ -1,4 +1,4 @@
-"""Deploys a release: checks that all is as it was previewed, runs ``helm upgrade``, and waits."""
+"""Deploys a release: checks that the preview still holds, runs ``helm upgrade``, and waits."""
 
 import json
 from collections.abc import Sequence
@@ -165,7 +165,7 @@ def _run_upgrade(
     timeout: StepTimeout,
 ) -> Deployed:
     def explain_timeout(failure: Failure) -> Failure:
-        """Say why helm had no more time, and what more time would not have fixed."""
+        """Add notes on helm's time limit, and on rollouts that more time would not complete."""
         if failure.reason.detail not in ("not-ready", "rollback-failed"):
             return failure
         notes = list(failure.notes)

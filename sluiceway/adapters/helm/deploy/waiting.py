@@ -89,7 +89,7 @@ def wait_for_release(
 
 
 def blocked_rollout_notes(client: HelmClient, plan: HelmPlan) -> list[str]:
-    """Report the StatefulSets that wait for an old pod. Neither time nor a deploy helps them."""
+    """Report the StatefulSets that an old pod blocks. Waiting or deploying again doesn't help."""
     stateful_sets = [
         AwaitedObject(manifest.object, is_new=True)
         for manifest in plan.readings.rendered
@@ -169,7 +169,10 @@ def _is_tolerable(client: HelmClient, reason: Reason) -> bool:
 
 @dataclass
 class _StatusReader:
-    """A ``ClusterReader`` that uses a helper chart. It lists kinds, or gets objects if it must."""
+    """A ``ClusterReader`` that uses a helper chart.
+
+    It lists whole kinds, and falls back to getting objects by name if listing fails.
+    """
 
     client: HelmClient
     deadline: Deadline

@@ -80,7 +80,11 @@ class _Candidate(NamedTuple):
                 yield _Candidate((*self.path, segment), before, after)
 
     def rank(self) -> tuple[bool, bool]:
-        """Prefer nodes that differ. Of two maps or lists, the plugin would print their children."""
+        """Return a sort key that puts the most likely candidate first.
+
+        Nodes that differ come first. Two maps or two lists are less likely, because the plugin
+        would print the paths of their children instead.
+        """
         are_same_type = type(self.before) is type(self.after)
         are_collections = are_same_type and isinstance(self.before, dict | list)
         return is_same_tree(self.before, self.after), are_collections

@@ -86,7 +86,7 @@ def unknown_change_type_reason(change_type: str, address: str) -> Reason:
 
 
 def _skip_number(_digits: str) -> None:
-    """Ignore a number. None is needed, and one can have more digits than Python converts."""
+    """Ignore a number. Values aren't needed, and Python refuses to convert very long numbers."""
 
 
 def _reject_constant(_name: str) -> NoReturn:
@@ -190,7 +190,7 @@ def _find_new_name(changes: list[dict[str, Any]], obj: LiveObject) -> LiveObject
 
 
 def _hide_secret_keys(fields: Iterable[Field]) -> list[Field]:
-    """End a Secret's fields at ``data``. Return none if the plugin printed an error as a field."""
+    """Cut a Secret's fields off at ``data``. Drop all if the plugin printed an error as a field."""
     safe_fields = []
     for field in fields:
         top_level_key = re.split(r"[.\[]", field.path, maxsplit=1)[0] or field.field

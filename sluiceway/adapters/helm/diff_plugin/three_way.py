@@ -1,7 +1,8 @@
 """Finds drift: what the three-way diff shows, and neither the plain diff nor the row explains.
 
 The three-way diff is read in both formats. The structured one has the paths that are hashed. The
-text has whole objects, which supplies the changes that the other misses and resolves its paths.
+text format has whole objects. They reveal the changes that the structured format misses, and
+resolve its ambiguous paths.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -119,7 +120,7 @@ def _find_object_drift(diffs: PluginDiffs, address: str, evidence: _Evidence) ->
     if stored and all(manifest.is_hook for manifest in stored):
         return None
 
-    # A stored object was deleted. Any other object just has a new random name.
+    # If the diff adds a stored object, someone deleted it. Any other has a new random name.
     if three_way and three_way.change == "ADD":
         return object_changes.delete_change(three_way.object) if stored else None
 

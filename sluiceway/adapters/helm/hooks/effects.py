@@ -1,8 +1,9 @@
 """Predicts what the hooks of a deploy do to the cluster, following helm's ``action/hooks.go``.
 
 A hook runs on every deploy, so it is on the row even if the chart doesn't change it. By default
-helm first deletes any object with the hook's name. If the hook's delete policy prevents that, a
-patching helm fails on the existing object, and an applying helm updates it but runs nothing.
+helm first deletes any object with the hook's name. The hook's delete policy can prevent that. A
+client-side deploy then fails on the existing object, and a server-side one updates it but runs
+nothing.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -123,7 +124,8 @@ class Hooks:
     def _is_server_side(self, existing: LiveObject | None, plain_object: LiveObject | None) -> bool:
         """Check whether helm applies a hook server-side. It uses one method for a whole release.
 
-        A hook's object that was handed over doesn't show the method, but a plain object does.
+        The method shows in the managed fields of an object that helm wrote. If a user handed the
+        hook's object over to the release, a plain object is checked instead.
         """
         if self.is_helm_3:
             return False
@@ -179,7 +181,7 @@ class HookRun:
 
     @property
     def may_have_expired(self) -> bool:
-        """Whether the cluster deletes this Job at some point. The row must not change with that."""
+        """Whether the Job's TTL may have deleted it. The row must be the same either way."""
         job = self.hook.object
         if not job.deletes_itself or job.spec["ttlSecondsAfterFinished"] == 0:
             return False
@@ -270,7 +272,10 @@ def _has_failed(task: LiveObject) -> bool:
 
 
 def _check_leftovers(runs: Sequence[HookRun]) -> None:
-    """Fail if helm would fail on the leftover of a hook. Name all with the first one's problem."""
+    """Fail if helm would fail on an object that a hook left in an earlier deploy.
+
+    The reason describes the first problem, and names every object that has it.
+    """
     leftovers_by_blocker: dict[str, list[LiveObject]] = {}
     for run in runs:
         if run.leftover and (blocker := run.find_blocker()):

@@ -67,7 +67,7 @@ def check_hook_objects(
 def find_foreign_objects(
     client: HelmClient, hooks: Iterable[ChartManifest], live: ClusterState, last: Release | None
 ) -> list[LiveObject]:
-    """Return the objects with a hook's name for which nothing shows that they are the release's."""
+    """Return the objects that have a hook's name and no sign of belonging to the release."""
     deploy_end = _find_deploy_end_time(client.target, live, last)
     owners = [
         (obj, _identify_owner(client.target, hook, obj, deploy_end))
@@ -148,6 +148,6 @@ def _read_revisions_backwards(client: HelmClient, last: Release | None) -> Itera
 
 
 def _helm_entries(obj: LiveObject) -> list[Tree]:
-    """Return helm's managed fields entries. They have its executable's name, such as ``helm3``."""
+    """Return helm's managed fields entries. The manager is the executable's name, as in helm3."""
     entries = map(as_mapping, as_list(obj.metadata.get("managedFields")))
     return [entry for entry in entries if HELM_MANAGER in as_string(entry.get("manager")).lower()]

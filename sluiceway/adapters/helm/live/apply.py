@@ -48,7 +48,7 @@ class ObjectApply:
     after: ChartManifest
     live: LiveObject
     is_server_side: Callable[[], bool] = dataclasses.field(repr=False)
-    """This may cost a command, so it is always the last condition to be checked."""
+    """Calling this may run helm, so every condition checks it last."""
     ignored: IgnoredPaths = dataclasses.field(repr=False)
 
     @property
@@ -64,7 +64,7 @@ class ObjectApply:
 
     @cached_property
     def differing_fields(self) -> list[ManifestField]:
-        """The fields whose live value means something else than the chart's."""
+        """The fields whose live value differs from the chart's in more than its spelling."""
         fields = []
         for field in self._unequal_fields:
             # A null only removes a value that someone owns.
@@ -153,12 +153,12 @@ class ObjectApply:
         return all(field.live_path in self.declared_paths for field in self._stored_fields)
 
     def may_be_from_failed_revision(self, field: ManifestField) -> bool:
-        """Check for a value that a failed revision may have set, and no blind patch corrects."""
+        """Check for a value that a failed revision may have set, and a patch would not correct."""
         may_be_default = field.manifest_value is None or _is_undeclared_key(field)
         return not may_be_default and self.is_patched_blindly
 
     def _is_default(self, field: ManifestField) -> bool:
-        """Check whether the cluster filled in a value that neither the release nor anyone set."""
+        """Check whether the live value is a default that the cluster filled in."""
         is_unowned = field.live_value is not MISSING and not field.owners
         return is_unowned and field.live_path not in self._overwritten_paths
 
@@ -179,7 +179,10 @@ class ObjectApply:
 
     @cached_property
     def taken_over_fields(self) -> list[ManifestField]:
-        """The contested fields that any deploy takes: in a takeover, or from a former deploy."""
+        """The contested fields that a deploy takes without a repair.
+
+        In a takeover it takes all of them, and otherwise those that a former deploy tool owns.
+        """
         if self.before is None:
             return self.contested_fields
         return list(filter(self._is_from_former_deploy, self.contested_fields))
@@ -192,7 +195,7 @@ class ObjectApply:
 
     @property
     def shared_fields(self) -> list[ManifestField]:
-        """The fields with the chart's value that others still own. Changing one takes a repair."""
+        """The fields with the chart's value that others still own. Only a repair can change one."""
         fields = [
             field
             for field in self._rendered_fields
@@ -202,7 +205,7 @@ class ObjectApply:
 
     @property
     def previous_managers(self) -> list[ManagedFieldsEntry]:
-        """The others who have deployed the object, or who own a field that the chart sets."""
+        """The other managers that have deployed the object, or own a field that the chart sets."""
         owners = {owner.manager for field in self._rendered_fields for owner in field.owners}
         return [
             entry
@@ -242,7 +245,10 @@ class ObjectApply:
 
     @cached_property
     def wiped_paths(self) -> list[Path]:
-        """What others added to a map or list that the chart drops or nulls. A patch removes it."""
+        """The paths of others that a patch removes along with a map or list around them.
+
+        That happens if the chart drops the map or list, or sets it to null.
+        """
         if not self.other_entries:
             return []
         stored_paths = _with_ancestors(
@@ -284,7 +290,10 @@ class ObjectApply:
         return dropped | {_DATA_PATH} if drops_data else dropped - {_DATA_PATH}
 
     def _find_abandoned_paths(self) -> Iterator[Path]:
-        """Yield what only helm owns of a kept object and the chart omits. An apply removes it."""
+        """Yield the paths that only helm owns and the chart omits, which an apply removes.
+
+        They exist if the release takes over an object that an earlier release left behind.
+        """
         tree = self.live.tree
         other_ownerships = [Ownership.resolve(entry, self.live) for entry in self.other_entries]
 
@@ -347,7 +356,7 @@ class ObjectApply:
             return False
         return bool(replace(self, before=self.after, after=self.before).wiped_paths)
 
-    # A patch can't tell two list items with the same key apart, such as TCP and UDP on one port.
+    # Ambiguous lists: a patch confuses two items with the same key, such as TCP and UDP on one port
 
     @property
     def garbled_lists(self) -> list[Path]:

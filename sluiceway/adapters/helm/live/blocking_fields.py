@@ -1,4 +1,4 @@
-"""Finds what someone has put in place of a field of the chart.
+"""Finds the live fields with which someone has replaced a field of the chart.
 
 Examples are a ``value`` instead of a ``valueFrom``, or a port with the same name and another
 number. Neither a patch nor an apply removes such a field. The object would end up with both, which
@@ -49,7 +49,11 @@ def find_blocking_fields(apply: ObjectApply) -> list[ManifestField]:
 
 
 def _find_possible_replacements(missing: ManifestField, tree: Tree) -> Iterator[Path]:
-    """Yield the items with a missing item's name, or the other fields of an item that lost one."""
+    """Yield the paths that may have replaced a missing list item or field.
+
+    For an item, those are the items with its name. For a field inside a list item, they are the
+    other fields next to it.
+    """
     parent_path = missing.live_path
     while get_at_path(tree, parent_path) is MISSING:
         parent_path = parent_path[:-1]

@@ -42,7 +42,7 @@ class Forecast:
     missing_objects: tuple[Change, ...] = ()
     """A create for each object of the release that the cluster lacks."""
     taken_over_fields: tuple[Change, ...] = ()
-    """What the deploy takes from other managers, in a takeover or from a former deploy tool."""
+    """The fields that the deploy takes from other managers without a repair."""
     conflicts: tuple[Change, ...] = ()
     """The other fields of the chart that another manager owns. Only a repair takes them."""
     reverted_drift: tuple[Change, ...] = ()
@@ -50,7 +50,7 @@ class Forecast:
     drift_missed_by_plugin: tuple[Change, ...] = ()
     """The drift in custom resources, and in lists that have two items with the same key."""
     blocking_fields: tuple[Change, ...] = ()
-    """What someone put in place of a field of the chart, and no deploy removes."""
+    """The fields with which someone replaced a field of the chart. No deploy removes them."""
     false_drift: tuple[Change, ...] = ()
     """What the diff plugin reports as drift although a deploy would not change it."""
     damaged_by_rollback: tuple[str, ...] = ()
@@ -76,7 +76,7 @@ class Forecast:
 
     @property
     def blocker(self) -> Reason | None:
-        """Why a deploy without a repair would fail, as would its rollback."""
+        """Why a deploy and its rollback would fail without a repair, or None if they wouldn't."""
         if not self.conflicts:
             return None
         return Reason(

@@ -140,7 +140,7 @@ def _prepare_lookup(client: HelmClient, refs: Sequence[ObjectRef]) -> Command:
 
 
 def _find_forbidden(outcome: Outcome, refs: Sequence[ObjectRef]) -> list[ObjectRef]:
-    """Return the object that helm could not read, and later ones of its kind and namespace."""
+    """Return the object that helm could not read, and later ones that need the same permission."""
     line_number = _ERROR_LINE_NUMBER.search(outcome.stderr)
     if line_number is None or not _FORBIDDEN_ERROR.search(outcome.stderr):
         return []
@@ -149,7 +149,7 @@ def _find_forbidden(outcome: Outcome, refs: Sequence[ObjectRef]) -> list[ObjectR
         return []
 
     def permission(ref: ObjectRef) -> tuple[ObjectRef, bool]:
-        # The permission for the ConfigMap with the seals' key can be granted by name.
+        # Permissions cover a kind in a namespace, but the seals' ConfigMap may be granted by name.
         return replace(ref, name=""), ref.name == KEY_CONFIG_MAP
 
     return [ref for ref in refs[index:] if permission(ref) == permission(refs[index])]

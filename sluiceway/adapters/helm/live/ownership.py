@@ -96,7 +96,7 @@ def apply_live_keep_policy(diff: ManifestDiff, live: ClusterState) -> ManifestDi
 
 
 def find_deleted_objects(diffs: Iterable[ManifestDiff], live: ClusterState) -> list[LiveObject]:
-    """Return the live objects that helm deletes. The stored one replaces any that is unreadable."""
+    """Return the objects that helm deletes: the live one if it was read, or else the stored one."""
     deleted = []
     for diff in diffs:
         manifest = diff.manifest

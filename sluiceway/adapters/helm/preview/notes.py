@@ -59,7 +59,7 @@ def row_notes(client: HelmClient, readings: ReleaseReadings) -> Iterator[str]:
 
 
 def _hook_notes(readings: ReleaseReadings) -> Iterator[str]:
-    """Explain the hooks for which a deploy does something else than the row suggests."""
+    """Explain the hooks that a deploy treats differently than the row suggests."""
     plain_objects = index_plain_objects(readings.rendered)
     deleted = [diff.address for diff in readings.diffs if diff.op == "delete"]
     deleted_addresses = set(deleted)
@@ -140,7 +140,7 @@ def _describe_release_state(client: HelmClient, last: Release, base: Release | N
 
 
 def _leftover_notes(readings: ReleaseReadings, last: Release) -> Iterator[str]:
-    """Describe what a failed revision began and the next one neither completes nor removes."""
+    """Describe what a failed revision left that the next deploy neither completes nor removes."""
     compared = {diff.address for diff in readings.diffs}
     orphans = [
         manifest.address

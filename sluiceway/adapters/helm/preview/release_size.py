@@ -22,7 +22,7 @@ _MAX_COMPRESSED_BYTES = 1024 * 1024 * 3 // 4
 """Helm stores the compressed release as base64."""
 
 _CERTAINLY_TOO_LARGE = _MAX_COMPRESSED_BYTES * 11 // 10
-"""This has a margin, because helm's compressor is not the same as ours."""
+"""The limit plus a margin, because helm's compressor is not the same as ours."""
 
 _NOT_STORED_AS_FILES = ("/charts", "/Chart.*", "/values.yaml", "/requirements.*", "templates/.?*")
 

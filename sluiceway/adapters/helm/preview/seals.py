@@ -62,7 +62,7 @@ def _collect_seal_inputs(
     if any(ref in live.denied for ref in (*deleted.values(), *secrets.values())):
         return None
 
-    # This is set only if the chart has random values. It digests files that may contain secrets.
+    # Only a chart with random values has this digest. It covers files that may contain secrets.
     inputs_digest = readings.random_values.inputs_digest
 
     seal_inputs = []

@@ -73,7 +73,10 @@ def mentions_revision(client: HelmClient) -> bool | None:
 
 
 def digest_inputs(client: HelmClient) -> str:
-    """Digest all inputs; of a remote chart, only its name and version. Never show the result."""
+    """Return a digest of all inputs. A remote chart is represented by its name and version.
+
+    The inputs can contain secrets, so the digest must never be shown.
+    """
     chart_digests = sorted(
         [str(path), _digest_file(content, is_values=path.name == VALUES_FILE)]
         for path, content in _read_chart_files(client)

@@ -43,7 +43,10 @@ class RandomValues:
     paths: Mapping[ManifestKey, tuple[Path, ...]] = field(default_factory=dict, repr=False)
     """The paths of the placeholders in each object that has any."""
     inputs_digest: str = field(default="", repr=False)
-    """Covers the chart and its values. A placeholder can hide more, as in ``user:RANDOM@host``."""
+    """A digest of the chart and its values.
+
+    It is needed because a placeholder also hides the fixed parts of ``user:RANDOM@host``.
+    """
     revision_dependent: tuple[str, ...] = ()
     """The objects that ``helm template`` gets wrong because it doesn't know the revision."""
 
@@ -216,7 +219,11 @@ def _pair_up(
 
 
 def _find_stable_name(first: str, second: str, revision: int) -> str:
-    """Return the name for the revision, or else the leading words that every render has."""
+    """Return the name that stands for an object whose name differs between two renders.
+
+    If only the revision differs, that is the second name. Otherwise it is the leading words that
+    both names share, followed by ``RANDOM_SUFFIX``.
+    """
     if is_renumbered(first, second, revision):
         return second
 

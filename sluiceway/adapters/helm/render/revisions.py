@@ -38,11 +38,11 @@ def has_numbered_job_or_hook(first: Iterable[ChartManifest], release: str) -> bo
 def may_depend_on_revision(
     diffs: Iterable[ManifestDiff], stored_revision: int, release: str
 ) -> bool:
-    """Check whether a chart that can't be searched is worth a dry run, which costs two renders.
+    """Guess whether a chart that can't be searched uses the revision, and so needs a dry run.
 
-    Compared with a later revision, an object that is named after the revision shows as a delete.
-    Compared with revision 1 nothing shows, so the signs are a numbered name, or a Job, which needs
-    a new name to run again.
+    A dry run costs as much as two renders. If the stored revision is above 1, an object that is
+    named after it shows as a delete. If it is 1, the render has the same names. The only signs are
+    then a numbered name, or a Job, which needs a new name to run again.
     """
     plain_diffs = [diff for diff in diffs if not diff.manifest.is_hook]
     if any(diff.after is None for diff in plain_diffs):

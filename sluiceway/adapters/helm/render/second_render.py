@@ -2,7 +2,8 @@
 
 Whatever differs between two renders is random. But ``helm template`` always sets
 ``.Release.Revision`` to 1, so for a chart that uses the revision, the second render is a dry run
-of the upgrade. A local chart is searched to see whether either is needed. A remote one can't be.
+of the upgrade. A local chart's templates are searched first, to skip a render that isn't needed.
+A remote chart can't be searched.
 """
 
 import re
@@ -55,7 +56,7 @@ class SecondRender:
     uses_revision: bool = False
     """The chart uses the revision, so this is a dry run of the upgrade."""
     is_probe: bool = False
-    """This is a dry run only on suspicion. If it fails, ``helm template`` runs instead."""
+    """The chart may use the revision, so a dry run is tried. ``helm template`` is the fallback."""
     may_be_random: bool = True
     reads_clock: bool = False
 
