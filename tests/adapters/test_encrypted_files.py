@@ -79,7 +79,7 @@ def encoded(text: str) -> str:
         (thing("PostgresOpsRequest", "awsops.example/v1", spec=VALUE), True),
     ]
 )
-def test_which_rendered_objects_are_refused(tree: dict[str, Any], refused: bool) -> None:
+def test_only_objects_with_unexpected_ciphertext_are_refused(tree: dict[str, Any], refused: bool) -> None:
     rendered = render_kustomize_output(json.dumps(tree).encode(), "app/kustomization.yaml")
     reasons = list(find_encrypted_manifests(rendered.manifests, rendered.content.decode()))
     assert len(reasons) == refused

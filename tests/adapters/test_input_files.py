@@ -33,7 +33,7 @@ def place(tmp_path):
     return Workplace(Stack(id="app", path="app [1]", tool="opentofu"), tmp_path.resolve(), DirectRunner(), tmp_path)
 
 
-def test_outside_a_checkout_git_cannot_tell(place):
+def test_tracked_files_are_unknown_outside_a_checkout(place):
     assert list_tracked_files(place, [place.directory]) is None
 
 

@@ -37,20 +37,20 @@ def test_keys_are_spelled_as_in_the_file() -> None:
     assert problems({"release_name": "a"}) == [("release_name", "Extra inputs are not permitted")]
 
 
-def test_a_rule_makes_text_plain_or_says_what_is_wrong() -> None:
+def test_text_rule_normalises_the_value_or_reports_a_problem() -> None:
     assert Some.model_validate({"even": "ab"}).even == "AB"
     assert problems({"even": "a"}) == [("even", "Value error, is odd")]
 
 
 @for_each(["f", "", "ab", "a\n", "xa"])
-def test_a_pattern_is_for_the_whole_text(value: str) -> None:
+def test_pattern_must_match_the_whole_string(value: str) -> None:
     assert problems({"releaseName": value}) == [("releaseName", "Value error, expected one of a to e")]
     validator = Draft202012Validator(Some.model_json_schema())
     assert value == "a\n" or not validator.is_valid({"releaseName": value})
 
 
 @for_each([0, 4, 2.0, "2", True, None, [2]])
-def test_a_whole_number_is_one(value: object) -> None:
+def test_integer_option_rejects_other_values(value: object) -> None:
     assert [key for key, _ in problems({"count": value})] == ["count"]
 
 
@@ -59,13 +59,13 @@ def test_a_key_without_a_value_is_a_problem(key: str) -> None:
     assert [where for where, _ in problems({key: None})] == [key]
 
 
-def test_a_problem_never_holds_the_value() -> None:
+def test_problem_never_quotes_the_value() -> None:
     with pytest.raises(ValidationError) as raised:
         Some.model_validate({"count": "c4n4ry", "namespace": "C4N4RY", "line": "c4n4ry\n", "loud": "c4n4ry"})
     assert "c4n4ry" not in str(raised.value).lower()
 
 
-def test_the_schema_says_what_the_check_does() -> None:
+def test_json_schema_matches_the_validation() -> None:
     schema = Some.model_json_schema()
     assert schema["additionalProperties"] is False
     assert schema["properties"]["count"] == {
@@ -92,7 +92,7 @@ class Fitted(Some):
     odd: bool = False
 
 
-def test_what_does_not_fit_together_is_told_beside_what_is_wrong_alone() -> None:
+def test_conflicting_options_are_reported_along_with_invalid_ones() -> None:
     assert Fitted.model_validate({"count": 1}).count == 1
     assert Fitted().count == 2
     with pytest.raises(ValidationError) as raised:
@@ -111,13 +111,13 @@ def test_what_does_not_fit_together_is_told_beside_what_is_wrong_alone() -> None
 
 
 @pytest.mark.parametrize("data", [None, [], "odd"])
-def test_what_is_no_mapping_is_asked_for_no_fit(data: object) -> None:
+def test_conflicts_are_not_checked_for_a_non_mapping(data: object) -> None:
     with pytest.raises(ValidationError) as raised:
         Fitted.model_validate(data)
     assert [error["type"] for error in raised.value.errors()] == ["model_type"]
 
 
-def test_what_was_found_is_named_by_kind() -> None:
+def test_found_value_is_described_by_its_type() -> None:
     values: list[object] = [None, True, False, 1, 1.5, "x", [], {}]
     assert [found(value) for value in values] == [
         "no value",

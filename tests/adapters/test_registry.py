@@ -51,7 +51,7 @@ def test_another_package_cannot_take_the_name_of_a_built_in_tool(installed: fake
 
 
 @pytest.mark.usefixtures("installed")
-def test_an_adapter_that_cannot_be_imported_says_so_itself_and_hides_no_other() -> None:
+def test_broken_adapter_raises_and_does_not_affect_others() -> None:
     with pytest.raises(ModuleNotFoundError, match="no_such_module"):
         find_adapter("broken")
     assert find_adapter("kubectl") is not None
@@ -62,7 +62,7 @@ def test_an_unknown_tool_is_none(tool: str) -> None:
     assert find_adapter(tool) is None
 
 
-def test_what_is_installed_is_read_only_for_a_tool_that_is_not_built_in(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_entry_points_are_not_read_for_a_built_in_tool(monkeypatch: pytest.MonkeyPatch) -> None:
     def read() -> list[EntryPoint]:
         raise AssertionError("the entry points were read")
 

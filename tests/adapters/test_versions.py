@@ -21,7 +21,7 @@ FLOOR = (3, 18, 0)
         ("v2.99.99", True),
     ],
 )
-def test_a_version_against_a_floor(written: str, older: bool) -> None:
+def test_version_is_compared_with_a_minimum(written: str, older: bool) -> None:
     version = parse_version(written)
     assert version is not None
     assert (version.text, version.is_older_than(FLOOR)) == (written, older)
@@ -30,11 +30,11 @@ def test_a_version_against_a_floor(written: str, older: bool) -> None:
 @pytest.mark.parametrize(
     "written", ["", "v3", "v3.18", "v3.18.x", "3.18.0\n", " 3.18.0", "vv3.18.0", "v3.18.0-", "latest"]
 )
-def test_what_is_no_version(written: str) -> None:
+def test_invalid_version_is_not_parsed(written: str) -> None:
     assert parse_version(written) is None
 
 
-def test_the_major_version_and_a_floor_as_it_is_written() -> None:
+def test_major_version_is_read_and_minimum_is_formatted() -> None:
     version = parse_version("v4.3.0")
     assert version is not None
     assert (version.major, format_version(FLOOR)) == (4, "3.18.0")

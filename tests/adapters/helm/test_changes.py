@@ -23,18 +23,18 @@ def change(*edits: Edit, by: str = "") -> Change:
     )
 
 
-def test_a_line_has_the_holders_of_its_item_and_not_those_of_its_index() -> None:
+def test_edit_gets_owners_by_list_item_and_not_by_index() -> None:
     (found,) = with_owners([change(OF_THE_CODE)], [change(LIVE, by="ada"), change(OTHER, by="bob")])
     assert found == change(OF_THE_CODE, by="ada")
 
 
-def test_a_line_starts_from_what_the_cluster_holds() -> None:
+def test_edit_shows_the_live_value_as_old_value() -> None:
     assert list(with_live_values([change(OF_THE_CODE)], [change(LIVE)])) == [
         change(replace(LIVE, keys=OF_THE_CODE.keys))
     ]
 
 
-def test_the_codes_line_is_no_drift_at_another_index_and_an_order_explains_no_item() -> None:
+def test_code_edit_explains_same_item_at_another_index_but_reorder_does_not() -> None:
     code = change(OF_THE_CODE, Edit("reorder", "env"))
     assert list(subtract_edits([change(LIVE, OTHER)], [code])) == [change(OTHER)]
 
@@ -45,6 +45,6 @@ def test_a_missing_item_is_drift_although_the_code_changes_a_part_of_it() -> Non
     assert not list(subtract_edits([change(missing)], [change(missing)]))
 
 
-def test_what_two_readings_find_is_one_line() -> None:
+def test_edits_at_the_same_path_are_merged() -> None:
     (found,) = merge_changes([change(OF_THE_CODE)], [change(LIVE)])
     assert found.edits == (replace(LIVE, keys=("env[0].value", "env[1].value")),)

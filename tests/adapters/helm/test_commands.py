@@ -16,7 +16,7 @@ OPTIONS = {"release": "web", "namespace": "shop", "chart": "./"}
         "cannot decode !!str `CANARY` as a !!int",
     ]
 )
-def test_what_yaml_quotes_of_a_render_that_it_can_not_read_is_left_out_of_the_log(quoted: str) -> None:
+def test_text_quoted_by_a_yaml_error_is_left_out_of_the_log(quoted: str) -> None:
     commands = Commands(
         HelmTarget.from_stack(Stack("web", "web", "helm", OPTIONS)), Path("/repo/web"), Path("/private")
     )

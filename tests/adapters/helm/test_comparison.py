@@ -49,15 +49,15 @@ def test_every_leaf_that_differs_is_found(before: str, after: str, paths: list[s
         ("x: {a: ~}", "x: {}"),
     ]
 )
-def test_a_difference_of_the_text_alone_is_none(before: str, after: str) -> None:
+def test_formatting_is_not_a_difference(before: str, after: str) -> None:
     assert only(config(before), config(after)) == ("same", [])
 
 
-def test_the_releases_namespace_written_out_is_no_difference() -> None:
+def test_explicit_release_namespace_is_not_a_difference() -> None:
     assert only(config(), config(more=", namespace: shop")) == ("same", [])
 
 
-def test_objects_of_one_side_only_are_made_or_deleted() -> None:
+def test_objects_on_one_side_only_are_created_or_deleted() -> None:
     assert found(config(), config().replace("name: a", "name: b")) == [
         ("ConfigMap/shop/a", "delete", []),
         ("ConfigMap/shop/b", "create", []),
@@ -70,7 +70,7 @@ KEPT, HOOK, TEST = (
 
 
 @for_each([KEPT, HOOK])
-def test_what_helm_leaves_behind_is_forgotten_not_deleted(more: str) -> None:
+def test_objects_that_helm_keeps_are_forgotten_not_deleted(more: str) -> None:
     assert only(config(more=more), "") == ("forget", [])
 
 
@@ -100,25 +100,23 @@ KEEPS, GOES_AFTER = "helm.sh/resource-policy: keep", "helm.sh/hook-delete-policy
         (KEPT, as_hook("pre-install"), "forget"),
     ]
 )
-def test_an_object_that_becomes_a_hook_goes_unless_the_hook_is_there_after_the_upgrade(
-    was: str, becomes: str, op: str
-) -> None:
+def test_object_that_becomes_a_hook_is_deleted_unless_hook_outlives_upgrade(was: str, becomes: str, op: str) -> None:
     """Tried with both helms: between the hooks before and after an upgrade they delete what was a plain object."""
     assert only(config(more=was), config(more=becomes))[0] == op
 
 
-def test_a_hook_that_becomes_a_plain_object_is_made() -> None:
+def test_hook_that_becomes_a_plain_object_is_created() -> None:
     assert only(config(more=HOOK), config()) == ("create", [])
 
 
-def test_a_hook_and_a_plain_object_of_one_name_are_compared_apart() -> None:
+def test_hook_and_plain_object_with_same_name_are_compared_separately() -> None:
     both = f"{config('x: 1')}\n---\n{config('x: 1', HOOK)}"
     changed = f"{config('x: 1')}\n---\n{config('x: 2', HOOK)}"
     assert [op for _, op, _ in found(both, changed)] == ["same", "update"]
     assert list(find_duplicates(manifests.parse_manifests(both, "shop"))) == []
 
 
-def test_an_object_that_duplicates_is_named_with_its_first() -> None:
+def test_duplicate_is_paired_with_its_first_occurrence() -> None:
     items = manifests.parse_manifests(f"{config('x: 1')}\n---\n{config('x: 2')}", "shop")
     assert list(find_duplicates(items)) == [(items[0], items[1])]
 
@@ -131,7 +129,7 @@ def test_an_object_that_duplicates_is_named_with_its_first() -> None:
         ("data: {p: not base64}", "data: {p: not base65}", ["data.p"]),
     ]
 )
-def test_a_secret_is_compared_by_what_it_holds(before: str, after: str, paths: list[str]) -> None:
+def test_secret_is_compared_by_decoded_values(before: str, after: str, paths: list[str]) -> None:
     head = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\n"
     assert only(head + before, head + after) == ("update" if paths else "same", paths)
 

@@ -98,7 +98,7 @@ def wrong(tmp_path: Path) -> Path:
     return root
 
 
-def test_everything_that_is_wrong_is_told_at_once(wrong: Path) -> None:
+def test_all_problems_are_reported_at_once(wrong: Path) -> None:
     assert told(wrong) == [
         f"sluiceway.yaml:5 stacks[0].options.release: {RELEASE}",
         "web/Chart.yaml:2 stacks[0].options.chart: can't be read as YAML: a `[` without its `]`, or a missing comma",
@@ -128,13 +128,13 @@ def test_everything_that_is_wrong_is_told_at_once(wrong: Path) -> None:
     ]
 
 
-def test_check_prints_them(wrong: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_check_prints_all_problems(wrong: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["check", "--root", str(wrong)]) == 2
     printed = capsys.readouterr().out.splitlines()
     assert printed == [line.replace(" ", ": error: ", 1) for line in told(wrong)]
 
 
-def test_an_option_beside_the_options_is_told_where_it_belongs(tmp_path: Path) -> None:
+def test_option_outside_options_is_reported_with_its_right_place(tmp_path: Path) -> None:
     text = "stacks:\n  - path: web\n    tool: helm\n    chart: ./\n    options: {release: web, namespace: shop}\n"
     write(tmp_path, {"sluiceway.yaml": text, "web/x": ""})
     assert told(tmp_path) == [
@@ -143,7 +143,7 @@ def test_an_option_beside_the_options_is_told_where_it_belongs(tmp_path: Path) -
     ]
 
 
-def test_a_right_file(tmp_path: Path) -> None:
+def test_valid_config_is_discovered(tmp_path: Path) -> None:
     text = (
         "stacks:\n"
         "- {path: web, tool: helm, options: {release: web, namespace: shop, chart: ./, valuesFiles: [../a.yaml]}}\n"

@@ -50,7 +50,7 @@ def scene(tmp_path: Path) -> DriftScene:
 # commands
 
 
-def test_only_what_the_preview_lacks_is_asked_for_side_by_side(scene: DriftScene) -> None:
+def test_drift_check_runs_only_three_concurrent_diffs_and_a_lookup(scene: DriftScene) -> None:
     assert scene.found() == DriftFound()
     assert scene.runner.lines[:3] == [f"{PLAIN} --no-color", f"{LIVE} --no-color", f"{WHOLE} --no-color"]
     assert [event for event in scene.events if event.startswith("helm")] == [LOOKUP, PLAIN, LIVE, WHOLE]
@@ -58,14 +58,14 @@ def test_only_what_the_preview_lacks_is_asked_for_side_by_side(scene: DriftScene
     assert not any(command.writes or command.shown for command in scene.runner.asked)
 
 
-def test_what_live_secrets_hold_is_concealed_before_a_diff_is_waited_for(scene: DriftScene) -> None:
+def test_live_secrets_are_masked_before_waiting_for_a_diff(scene: DriftScene) -> None:
     scene.ends = {LOOKUP: cluster(made("Secret", stringData={"p": "of-the-secret"}))}
     scene.found()
     assert scene.events.index("conceal of-the-secret") < scene.events.index(PLAIN)
 
 
 @pytest.mark.parametrize("twice", [False, True])
-def test_a_plugin_that_drops_an_object_where_we_know_of_none_is_not_read(scene: DriftScene, twice: bool) -> None:
+def test_unexplained_duplicate_warning_fails_the_check(scene: DriftScene, twice: bool) -> None:
     scene.ends = {PLAIN: printed("[]", 'Error: Found duplicate key "shop, a, ConfigMap (v1)" in manifest\n')}
     if twice:
         scene.release = [OLD, hook(OLD)]
@@ -77,31 +77,31 @@ def test_a_plugin_that_drops_an_object_where_we_know_of_none_is_not_read(scene: 
 # what counts as drift
 
 
-def test_an_object_that_a_deploy_would_make_again_is_gone(scene: DriftScene) -> None:
+def test_stored_object_that_the_diff_adds_is_reported_deleted(scene: DriftScene) -> None:
     scene.live, scene.sides = [said("ADD", OLD)], [(None, OLD)]
     assert scene.drift() == GONE
 
 
-def test_an_object_that_is_gone_and_that_the_code_changes_too_is_gone(scene: DriftScene) -> None:
+def test_deleted_object_is_drift_even_if_the_code_changes_it(scene: DriftScene) -> None:
     scene.plain, scene.code = [said("MODIFY", OLD, "data.k")], [updated("data.k")]
     scene.live, scene.sides = [said("ADD", OLD)], [(None, OLD)]
     assert scene.drift() == GONE
 
 
-def test_an_object_that_the_code_makes_is_no_drift(scene: DriftScene) -> None:
+def test_object_created_by_the_code_is_not_drift(scene: DriftScene) -> None:
     scene.release = []
     scene.plain = scene.live = [said("ADD", OLD)]
     scene.sides, scene.code = [(None, OLD)], [updated(op="create")]
     assert scene.drift() == []
 
 
-def test_an_object_that_only_our_reading_knows_to_be_new_is_no_drift(scene: DriftScene) -> None:
+def test_object_created_only_according_to_the_row_is_not_drift(scene: DriftScene) -> None:
     scene.release, scene.live, scene.sides = [], [said("ADD", OLD)], [(None, OLD)]
     scene.code = [updated(op="create")]
     assert scene.drift() == []
 
 
-def test_what_the_server_changes_along_with_another_field_is_no_drift(scene: DriftScene) -> None:
+def test_field_that_the_server_derives_from_another_is_not_drift(scene: DriftScene) -> None:
     def agent(count: str, account: str) -> Tree:
         tree = made("DaemonSet", api_version="apps/v1", spec={"serviceAccountName": account, "serviceAccount": account})
         tree["metadata"]["annotations"] = {"deprecated.daemonset.template.generation": count}
@@ -117,31 +117,31 @@ def test_a_path_that_only_the_three_way_diff_changes_is_drift(scene: DriftScene)
     assert scene.drift() == [with_line("data.k")]
 
 
-def test_a_path_that_only_the_plain_diff_changes_is_none(scene: DriftScene) -> None:
+def test_path_only_in_the_plain_diff_is_not_drift(scene: DriftScene) -> None:
     """The code changes it to what someone set by hand already: a deploy has nothing to put back."""
     scene.plain, scene.code = [said("MODIFY", OLD, "data.k")], [updated("data.k")]
     assert scene.drift() == []
 
 
-def test_a_path_that_both_change_is_the_codes(scene: DriftScene) -> None:
+def test_path_in_both_diffs_is_not_drift(scene: DriftScene) -> None:
     scene.plain, scene.code = [said("MODIFY", OLD, "data.k")], [updated("data.k")]
     scene.moves(config("a", k="hand", l="hand"), config("a", k="code", l="code"), "data.k", "data.l")
     assert scene.drift() == [with_line("data.l")]
 
 
-def test_a_path_that_only_our_reading_knows_the_code_to_change_is_the_codes(scene: DriftScene) -> None:
+def test_path_changed_only_according_to_the_row_is_not_drift(scene: DriftScene) -> None:
     scene.code = [updated("data.k")]
     scene.moves(config("a", k="stored"), OLD, "data.k")
     assert scene.drift() == []
 
 
-def test_an_object_that_both_remove_is_none(scene: DriftScene) -> None:
+def test_object_removed_in_both_diffs_is_not_drift(scene: DriftScene) -> None:
     scene.plain = scene.live = [said("REMOVE", OLD)]
     scene.sides, scene.code = [(OLD, None)], [updated(op="delete")]
     assert scene.drift() == []
 
 
-def test_an_object_that_only_the_plain_diff_removes_is_none(scene: DriftScene) -> None:
+def test_object_removed_only_in_the_plain_diff_is_not_drift(scene: DriftScene) -> None:
     """It is a hook, or gone from the cluster already."""
     scene.plain, scene.code = [said("REMOVE", OLD)], [updated(op="delete")]
     assert scene.drift() == []
@@ -149,7 +149,7 @@ def test_an_object_that_only_the_plain_diff_removes_is_none(scene: DriftScene) -
 
 @pytest.mark.parametrize("plain", [[], [said("MODIFY", OLD, "data.k")], [said("ADD", OLD)]])
 @pytest.mark.parametrize("code", [[], [updated("data.k")], [updated(op="delete")]])
-def test_an_object_that_only_the_three_way_diff_removes_cannot_be_read(
+def test_object_removed_only_in_the_three_way_diff_fails_the_check(
     scene: DriftScene, plain: list[Tree], code: list[Change]
 ) -> None:
     scene.plain, scene.live, scene.sides, scene.code = plain, [said("REMOVE", OLD)], [(OLD, None)], code
@@ -161,36 +161,36 @@ def test_an_object_that_only_the_three_way_diff_removes_cannot_be_read(
     }
 
 
-def test_nothing_that_differs_is_no_drift(scene: DriftScene) -> None:
+def test_empty_diffs_give_no_drift(scene: DriftScene) -> None:
     assert scene.found() == DriftFound()
 
 
 # paths
 
 
-def test_what_only_the_text_form_shows_is_drift(scene: DriftScene) -> None:
+def test_change_only_in_the_text_format_is_drift(scene: DriftScene) -> None:
     scene.sides = [(made(spec={"a": {}}), made(spec={"a": {}, "b": {}}))]
     assert scene.lines() == ["update ConfigMap/shop/a spec.b"]
 
 
-def test_what_only_the_structured_form_shows_is_drift(scene: DriftScene) -> None:
+def test_change_only_in_the_structured_format_is_drift(scene: DriftScene) -> None:
     scene.live = [said("MODIFY", OLD, "data.k")]
     assert scene.lines() == ["update ConfigMap/shop/a data.k"]
 
 
-def test_a_printed_path_that_is_the_same_on_both_sides_is_none(scene: DriftScene) -> None:
+def test_printed_path_with_equal_sides_is_not_drift(scene: DriftScene) -> None:
     scene.moves(made(spec={"a": 1, "b": 1}), made(spec={"a": 1, "b": 2}), "spec.a", "spec.b")
     assert scene.lines() == ["update ConfigMap/shop/a spec.b"]
 
 
-def test_an_added_item_is_one_path_and_what_is_below_it_is_not_told_again(scene: DriftScene) -> None:
+def test_added_list_item_is_reported_as_one_path(scene: DriftScene) -> None:
     before, after = made(spec={"l": [{"n": "a"}]}), made(spec={"l": [{"n": "a"}, {"n": "b", "v": 1}]})
     scene.moves(before, after, "spec.l.1")
     assert scene.lines() == ["update ConfigMap/shop/a spec.l[1]"]
 
 
 @pytest.mark.parametrize("seen", ["plain", "code"])
-def test_what_is_below_an_item_that_the_code_adds_is_the_codes(scene: DriftScene, seen: str) -> None:
+def test_paths_below_an_item_added_by_the_code_are_not_drift(scene: DriftScene, seen: str) -> None:
     scene.sides = [(made(spec={"l": []}), made(spec={"l": [{"n": "b", "v": [1]}], "x": 1}))]
     if seen == "plain":
         scene.plain = [said("MODIFY", OLD, "spec.l.0")]
@@ -199,13 +199,13 @@ def test_what_is_below_an_item_that_the_code_adds_is_the_codes(scene: DriftScene
     assert scene.lines() == ["update ConfigMap/shop/a spec.x"]
 
 
-def test_a_name_that_only_begins_like_the_codes_path_is_drift(scene: DriftScene) -> None:
+def test_key_that_only_shares_a_prefix_with_a_code_change_is_drift(scene: DriftScene) -> None:
     scene.code = [updated("data.k")]
     scene.moves(config("a", k="1", kk="1"), config("a", k="2", kk="2"), "data.kk", "data.k")
     assert scene.lines() == ["update ConfigMap/shop/a data.kk"]
 
 
-def test_a_path_above_what_the_code_changes_is_told_by_what_is_below(scene: DriftScene) -> None:
+def test_removed_map_is_reported_by_keys_that_the_code_does_not_change(scene: DriftScene) -> None:
     """Someone took the whole map away: the plugin prints it as one path, and the code changes one key of it."""
     scene.code = [updated("data.k")]
     scene.moves(config("a"), config("a", k="2", l="2"), "data.l", "data.k")
@@ -248,7 +248,7 @@ def test_a_plain_object_that_becomes_a_hook_is_not_removed(scene: DriftScene, ke
     assert scene.drift() == []
 
 
-def test_one_that_goes_because_it_becomes_a_hook_can_be_read(scene: DriftScene) -> None:
+def test_deleted_object_that_becomes_a_hook_does_not_fail_the_check(scene: DriftScene) -> None:
     field = {"path": "metadata.annotations", "field": "helm.sh/hook", "change": "add", "newValue": "x"}
     scene.plain, scene.code = [said("MODIFY", OLD, changes=[field])], [updated(op="delete")]
     scene.live, scene.sides = [said("REMOVE", OLD)], [(OLD, None)]
@@ -272,7 +272,7 @@ def test_a_plain_object_with_a_hook_of_its_name_is_checked(scene: DriftScene) ->
         (made(annotations={"n": None}), made(annotations={"n": ""}), made(annotations={})),
     ],
 )
-def test_an_empty_text_that_the_api_server_made_of_a_null_is_no_drift(
+def test_empty_string_that_the_server_made_of_a_null_is_not_drift(
     scene: DriftScene, tree: Tree, live: Tree, after: Tree
 ) -> None:
     """Tried: the plugin removes it in its own merge each time, and Helm 4 leaves it as it is."""
@@ -292,7 +292,7 @@ def masked(**data: str) -> Tree:
 
 
 @pytest.mark.parametrize("key", ["data", "stringData"])
-def test_a_null_in_a_secret(scene: DriftScene, key: str) -> None:
+def test_null_in_a_secret_is_not_drift(scene: DriftScene, key: str) -> None:
     nulls: dict[str, Any] = {key: {"n": None}}
     scene.release = [made("Secret", **nulls)]
     scene.moves(masked(n="REDACTED # (0 bytes)"), made("Secret"), "data")
@@ -302,7 +302,7 @@ def test_a_null_in_a_secret(scene: DriftScene, key: str) -> None:
 # Secrets
 
 
-def test_a_secret_stops_at_its_data(scene: DriftScene) -> None:
+def test_secret_path_ends_at_data(scene: DriftScene) -> None:
     scene.release = [made("Secret", stringData={CANARY: CANARY})]
     before, after = (masked(**{CANARY: f"{mark * 8} # (12 bytes)"}) for mark in "-+")
     scene.moves(before, after, f"data.{CANARY}")
@@ -334,7 +334,7 @@ CRD = made(
 )
 
 
-def test_without_one_there_is_no_note(scene: DriftScene) -> None:
+def test_unchanged_release_has_no_notes(scene: DriftScene) -> None:
     scene.release = [OLD, hook(widget()), made("Role", "r", "rbac.authorization.k8s.io/v1")]
     assert scene.found().notes == ()
 
@@ -344,7 +344,7 @@ def test_a_custom_resource_that_is_gone_is_drift(scene: DriftScene) -> None:
     assert scene.lines() == ["delete Widget.example.com/shop/x"]
 
 
-def test_a_custom_kind_of_the_cluster_goes_by_the_address_that_the_row_has(scene: DriftScene) -> None:
+def test_code_change_of_cluster_scoped_custom_object_is_not_drift(scene: DriftScene) -> None:
     """Tried: the plugin writes the release's namespace for it; the code's own change read as drift of another."""
     scene.release = [CRD, widget()]
     scene.code = [updated("spec.b", address="Widget.example.com/x")]
@@ -352,7 +352,7 @@ def test_a_custom_kind_of_the_cluster_goes_by_the_address_that_the_row_has(scene
     assert scene.drift() == []
 
 
-def test_a_custom_kind_of_the_cluster_that_is_gone_goes_by_it_too(scene: DriftScene) -> None:
+def test_deleted_cluster_scoped_custom_object_has_no_namespace(scene: DriftScene) -> None:
     scene.release, scene.live, scene.sides = [CRD, widget()], [said("ADD", widget())], [(None, widget())]
     assert scene.lines() == ["delete Widget.example.com/x"]
 
@@ -360,7 +360,7 @@ def test_a_custom_kind_of_the_cluster_that_is_gone_goes_by_it_too(scene: DriftSc
 # what can't be told
 
 
-def test_an_object_whose_api_version_the_code_changes_is_not_told_and_named(scene: DriftScene) -> None:
+def test_object_with_changed_api_version_is_skipped_with_a_note(scene: DriftScene) -> None:
     scene.code = [updated("apiVersion", "spec.b")]
     scene.moves(made(spec={"a": 1}), made(spec={"a": 2}), "spec.a")
     found = scene.found()
@@ -377,7 +377,7 @@ def test_a_new_object_that_is_in_the_cluster_already_has_no_drift(scene: DriftSc
 
 
 @pytest.mark.parametrize("op", ["create", "delete", "forget"])
-def test_an_object_that_the_code_makes_or_takes_away_has_no_drift(scene: DriftScene, op: str) -> None:
+def test_object_created_or_dropped_by_the_code_has_no_drift(scene: DriftScene, op: str) -> None:
     change = replace(updated(op="create"), op="none", tracking="forget") if op == "forget" else updated(op=op)
     scene.code = [change]
     scene.moves(config("a", k="hand"), OLD, "data.k")
@@ -414,9 +414,7 @@ DOING = {
     ],
 )
 @pytest.mark.parametrize("name", DOING)
-def test_a_command_that_does_not_end_well_is_a_failure(
-    scene: DriftScene, name: str, outcome: Outcome, kind: Kind
-) -> None:
+def test_failed_command_fails_the_check(scene: DriftScene, name: str, outcome: Outcome, kind: Kind) -> None:
     scene.ends = {name: outcome}
     reason = scene.refusal()
     assert reason.kind == kind
@@ -426,17 +424,17 @@ def test_a_command_that_does_not_end_well_is_a_failure(
 
 @pytest.mark.parametrize("text", [CANARY, f"{{{CANARY}", f'["{CANARY}"]', b"\xff\x00", "{}", "null"])
 @pytest.mark.parametrize("name", DOING)
-def test_an_output_that_is_not_one_is_a_failure(scene: DriftScene, name: str, text: str | bytes) -> None:
+def test_malformed_output_fails_the_check(scene: DriftScene, name: str, text: str | bytes) -> None:
     scene.ends = {name: printed(text)}
     assert scene.refusal().kind == "unreadable-output"
 
 
-def test_no_output_is_a_failure_where_something_is_always_printed(scene: DriftScene) -> None:
+def test_empty_structured_output_fails_the_check(scene: DriftScene) -> None:
     scene.ends = {LIVE: printed()}
     assert scene.refusal().kind == "unreadable-output"
 
 
-def test_the_first_failure_in_the_order_of_waiting_is_told(scene: DriftScene) -> None:
+def test_failure_of_the_first_awaited_command_is_reported(scene: DriftScene) -> None:
     scene.ends = dict.fromkeys((WHOLE, LIVE), exited())
     assert scene.refusal().what == "helm diff upgrade --three-way-merge exited with code 1"
 
@@ -444,7 +442,7 @@ def test_the_first_failure_in_the_order_of_waiting_is_told(scene: DriftScene) ->
 # values
 
 
-def test_no_value_leaves(scene: DriftScene) -> None:
+def test_values_stay_out_of_the_result(scene: DriftScene) -> None:
     scene.release = [OLD, config("b", k=CANARY), widget()]
     scene.plain = [said("MODIFY", config("b"), "data.k", note=CANARY)]
     scene.moves(config("a", k=CANARY, l=CANARY), config("a", k=f"{CANARY}2"), "data.k")

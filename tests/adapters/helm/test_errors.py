@@ -9,14 +9,14 @@ from tests.adapters.stderr_examples import CANARY, HELM, everything
 TEXTS, reason_of = HELM.texts, HELM.reason
 
 
-def test_a_conflict_is_taken_back_by_a_repair_also_where_the_rollback_failed() -> None:
+def test_conflict_advises_a_repair_even_if_the_rollback_failed() -> None:
     for case in ("conflict.one-4.3.0", "conflict.one-plain-4.3.0"):
         assert HELM.reason_of(case).next_step.startswith(
             "`sluiceway drift` gives the hash of a deploy with --repair-drift"
         )
 
 
-def test_without_a_release_none_is_named() -> None:
+def test_reason_names_no_release_if_none_is_given() -> None:
     reason = explain_failure(Outcome("exited", 1, b"", TEXTS["pending.upgrade-4.3.0"]), "helm upgrade")
     assert "another deploy of the release is running or was killed" in reason.text
     assert dict(reason.names) == {}
@@ -25,12 +25,12 @@ def test_without_a_release_none_is_named() -> None:
 # what surrounds an error
 
 
-def test_an_unknown_error_is_left_to_the_log() -> None:
+def test_unknown_error_points_to_the_job_log() -> None:
     reason = reason_of(f"Error: {CANARY} of a new kind\n")
     assert reason.text == "helm upgrade exited with code 1. See its error in the job log."
 
 
-def test_an_unknown_error_of_a_release_that_was_rolled_back_tells_that() -> None:
+def test_unknown_error_still_reports_the_rollback() -> None:
     wrapped = "UPGRADE FAILED: release web failed, and has been rolled back due to atomic being set: "
     reason = reason_of(f"Error: {wrapped}{CANARY}\n")
     assert "it failed with an error that Sluiceway does not know; the release was rolled back" in reason.text
@@ -44,7 +44,7 @@ KLOG = 'I1130 21:11:22.597017    8147 warnings.go:110] "Warning: Error: repo now
 
 
 @pytest.mark.parametrize("before", [LOGGED, KLOG, "coalesce.go:237: warning: skipped value for a.b: Not a table.\n"])
-def test_a_log_before_the_error_is_passed_over(before: str) -> None:
+def test_log_lines_before_the_error_are_skipped(before: str) -> None:
     assert reason_of(before + "Error: release: not found\n").what.endswith("the release web does not exist")
 
 
@@ -55,7 +55,7 @@ def test_a_log_before_the_error_is_passed_over(before: str) -> None:
         f"a line of something else\nError: repo {CANARY} not found\n",
     ],
 )
-def test_where_a_value_could_be_taken_for_the_error_nothing_is_told(warning: str) -> None:
+def test_error_is_not_explained_if_a_logged_value_could_imitate_it(warning: str) -> None:
     reason = reason_of(f"{warning}Error: release: not found\n")
     assert reason.text == "helm upgrade exited with code 1. See its error in the job log."
     inner = f"Error: Failed to render chart: exit status 1: {warning}Error: release: not found\n\n"
@@ -69,7 +69,7 @@ def test_a_manifest_that_the_plugin_dumps_is_not_read() -> None:
     assert reason.text == "helm diff upgrade exited with code 1. See its error in the job log."
 
 
-def test_the_plugins_note_of_a_double_object_is_no_error() -> None:
+def test_duplicate_warning_of_the_plugin_is_not_the_error() -> None:
     note = '2026/11/30 21:15:11 Error: Found duplicate key "shop, a, ConfigMap (v1)" in manifest\n'
     stderr = f"{note}Error: Failed to render chart: exit status 1: Error: repo nowhere not found\n\n"
     reason = reason_of(f'{stderr}Error: plugin "diff" exited with error\n', "diff")
@@ -86,11 +86,11 @@ def test_the_plugins_note_of_a_double_object_is_no_error() -> None:
         "unable to build kubernetes objects from current release manifest: ",
     ],
 )
-def test_the_wrappers_that_no_example_has_are_taken_off(wrapper: str) -> None:
+def test_wrappers_without_captured_examples_are_removed(wrapper: str) -> None:
     assert parse_error(f"Error: UPGRADE FAILED: {wrapper}why").cause == "why"
 
 
-def test_more_wraps_than_helm_makes_end() -> None:
+def test_unwrapping_is_bounded() -> None:
     assert parse_error("Error: " + "UPGRADE FAILED: " * 10_000) is not None
 
 
@@ -105,16 +105,16 @@ def test_more_wraps_than_helm_makes_end() -> None:
     ],
 )
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
-def test_what_became_of_the_release(case: str, version: str, state: str | None) -> None:
+def test_undo_state_is_parsed(case: str, version: str, state: str | None) -> None:
     assert parse_undo_state(TEXTS[f"{case}-{version}"]) == state
 
 
-def test_an_uninstall_that_failed_too() -> None:
+def test_failed_uninstall_advises_another_preview() -> None:
     assert parse_undo_state(TEXTS["forbidden.install-3.18.0"]) == "uninstall-failed"
     assert "Then preview again" in HELM.reason_of("forbidden.install-3.18.0").next_step
 
 
-def test_the_cause_is_in_no_repr() -> None:
+def test_cause_stays_out_of_the_repr() -> None:
     found = parse_error(f"Error: UPGRADE FAILED: {CANARY}")
     assert found is not None
     assert CANARY in found.cause
@@ -135,14 +135,14 @@ def test_at_most_five_fields_are_named() -> None:
     assert reason.names["field"] == "spec.f0, spec.f1, spec.f2, spec.f3, spec.f4 and 3 more"
 
 
-def test_a_manager_whose_name_is_no_plain_name_is_not_shown() -> None:
+def test_manager_with_unusual_name_is_not_shown() -> None:
     reason = reason_of(conflict(f'conflict with "my {CANARY} tool" using v1: .spec.replicas'))
     assert dict(reason.names) == {"field": "spec.replicas", "object": "ConfigMap a"}
     assert "another field manager (unknown) owns spec.replicas in ConfigMap a, which the chart sets" in reason.text
 
 
 @pytest.mark.parametrize("more", [" && failed to create resource: ", ": release web failed: ", "\n"])
-def test_what_follows_a_conflict_is_not_read(more: str) -> None:
+def test_text_after_the_conflict_lines_is_ignored(more: str) -> None:
     value = f'conflict with "{CANARY}" using v1: .spec.{CANARY}\n- .spec.{CANARY}'
     reason = reason_of(conflict('conflict with "m" using v1: .spec.replicas', more=f"{more}x {value}"))
     assert dict(reason.names) == {"manager": "m", "field": "spec.replicas", "object": "ConfigMap a"}
@@ -153,5 +153,5 @@ def test_the_keys_of_a_secret_are_never_named() -> None:
     assert reason_of(conflict(lines, "Secret")).names["field"] == f"data, stringData, metadata.labels.{CANARY}x"
 
 
-def test_of_a_helm_that_was_killed_no_word_is_taken() -> None:
+def test_stderr_of_a_killed_helm_is_ignored() -> None:
     assert HELM.failed(Outcome("exited", -9, b"", "Error: repo nowhere not found\n")).names == {}

@@ -102,7 +102,7 @@ def words(found: HookEffects | Reason) -> str:
         ("", [], ["create"]),
     ],
 )
-def test_the_policy_decides_what_becomes_of_the_object(
+def test_delete_policy_decides_the_operation(
     tmp_path: Path, policy: str | None, there: list[str], gone: list[str]
 ) -> None:
     tree = hook(SETTINGS, policy)
@@ -124,14 +124,14 @@ def test_a_hook_that_this_deploy_does_not_run_touches_nothing(tmp_path: Path, ev
         ("post-upgrade", f"{BEFORE_HOOK_CREATION},{HOOK_SUCCEEDED}", True, "delete"),
     ],
 )
-def test_a_hook_with_the_name_of_a_plain_object(
+def test_hook_named_like_a_plain_object_gets_the_right_operation(
     tmp_path: Path, events: str, policy: str | None, stays_plain: bool, op: str
 ) -> None:
     hooks = upgrade(hook(SETTINGS, policy, events), *[SETTINGS][:stays_plain], before=[SETTINGS])
     assert ops(foreseen(tmp_path, hooks, marked(SETTINGS))) == [op]
 
 
-def test_it_is_the_list_that_is_a_hook_and_not_what_it_holds() -> None:
+def test_hook_annotation_counts_on_a_list_and_not_on_its_items() -> None:
     of_list, of_item = read(hook(made("List", items=[SETTINGS])), made("List", items=[hook(CLAIM)]))
     assert (of_list.is_hook, of_list.is_applied_on("upgrade"), of_item.is_hook) == (True, True, False)
 
@@ -152,7 +152,7 @@ def test_the_row_is_the_same_after_the_cluster_removed_a_finished_job(tmp_path: 
         (hook(SETTINGS, "hook-suceeded"), False, "helm ignores an unknown policy"),
     ],
 )
-def test_notes(tmp_path: Path, tree: Tree, there: bool, note: str) -> None:
+def test_hook_effects_are_explained_in_notes(tmp_path: Path, tree: Tree, there: bool, note: str) -> None:
     assert note in words(foreseen(tmp_path, upgrade(tree), *[left(tree)][:there]))
 
 
@@ -184,7 +184,7 @@ def test_helm_4_does_not_run_a_job_that_is_left_over(tmp_path: Path) -> None:
         (False, left(hook(job("migrate:0"), HOOK_FAILED), manager="helm4"), "changes its pod template"),
     ],
 )
-def test_what_helm_would_fail_on_is_refused(tmp_path: Path, is_helm_3: bool, there: Tree, why: str) -> None:
+def test_leftover_that_helm_would_fail_on_is_refused(tmp_path: Path, is_helm_3: bool, there: Tree, why: str) -> None:
     said = words(foreseen(tmp_path, replace(upgrade(KEPT_JOB), is_helm_3=is_helm_3), there))
     assert why in said
     assert "`kubectl delete job.batch/migrate --namespace=shop`" in said
@@ -193,13 +193,13 @@ def test_what_helm_would_fail_on_is_refused(tmp_path: Path, is_helm_3: bool, the
 @pytest.mark.parametrize(
     "tree", [hook(CLAIM, HOOK_FAILED), hook(made("CustomResourceDefinition", "a", "apiextensions.k8s.io/v1"))]
 )
-def test_nobody_is_told_to_delete_what_holds_data(tmp_path: Path, tree: Tree) -> None:
+def test_advice_never_deletes_an_object_with_data(tmp_path: Path, tree: Tree) -> None:
     said = words(foreseen(tmp_path, replace(upgrade(tree), is_helm_3=True), left(tree)))
     assert (said.startswith("refused"), "delete" in said) == (True, False)
 
 
 @pytest.mark.parametrize(("operation", "is_refused"), [("Apply", False), ("Update", True), (None, True)])
-def test_a_plain_object_tells_how_helm_applies_a_hook_that_was_handed_over(
+def test_apply_method_for_adopted_hook_is_read_from_a_plain_object(
     tmp_path: Path, operation: str | None, is_refused: bool
 ) -> None:
     plain, kept = made("Secret"), hook(SETTINGS, HOOK_FAILED)
@@ -207,7 +207,7 @@ def test_a_plain_object_tells_how_helm_applies_a_hook_that_was_handed_over(
     assert isinstance(foreseen(tmp_path, upgrade(plain, kept, before=[plain]), *existing), Reason) == is_refused
 
 
-def test_helm_3_fails_on_a_hook_that_meets_itself(tmp_path: Path) -> None:
+def test_helm_3_refuses_a_hook_that_is_created_twice(tmp_path: Path) -> None:
     hooks = Hooks(read(hook(SETTINGS, HOOK_FAILED, "pre-install,post-install")), is_helm_3=True)
     assert words(foreseen(tmp_path, hooks)).startswith("refused: helm would create a hook twice")
 
@@ -228,29 +228,29 @@ LABELLED = hook(about(SETTINGS, labels={INSTANCE: "web"}))
     ],
     ids=["by hand", "a copy by hand", "after our last deploy", "another's label", "another's marks"],
 )
-def test_an_object_that_took_the_place_of_the_hooks_own_is_refused(tmp_path: Path, there: Tree) -> None:
+def test_foreign_object_that_replaced_the_hook_object_is_refused(tmp_path: Path, there: Tree) -> None:
     assert NOT_OURS in words(foreseen(tmp_path, upgrade(LABELLED), there))
 
 
-def test_a_hook_that_the_release_never_ran_is_another_ones(tmp_path: Path) -> None:
+def test_object_of_a_hook_that_the_release_never_ran_is_refused(tmp_path: Path) -> None:
     tree = hook(SETTINGS, events="pre-upgrade")
     assert NOT_OURS in words(foreseen(tmp_path / "upgrade", upgrade(tree), left(tree)))
     assert NOT_OURS in words(foreseen(tmp_path / "install", Hooks(read(hook(SETTINGS))), left(tree)))
 
 
 @pytest.mark.parametrize("there", [left(LABELLED), marked(SETTINGS)])
-def test_an_install_replaces_what_names_its_release(tmp_path: Path, there: Tree) -> None:
+def test_install_replaces_an_object_that_names_its_release(tmp_path: Path, there: Tree) -> None:
     assert ops(foreseen(tmp_path, Hooks(read(LABELLED)), there)) == ["replace"]
 
 
-def test_the_hook_of_a_deploy_that_was_rolled_back_is_the_releases(tmp_path: Path) -> None:
+def test_hook_object_of_a_rolled_back_deploy_belongs_to_the_release(tmp_path: Path) -> None:
     tree = hook(SETTINGS)
     hooks = upgrade(tree, before=[OLD], revision=3)
     assert ops(foreseen(tmp_path / "ours", hooks, left(tree), earlier=tree)) == ["replace"]
     assert NOT_OURS in words(foreseen(tmp_path / "never", hooks, left(tree)))
 
 
-def test_what_may_not_be_read_is_not_deleted_unseen(tmp_path: Path) -> None:
+def test_unreadable_hook_object_is_refused(tmp_path: Path) -> None:
     hooks, denied = upgrade(hook(SETTINGS)), Reason("tool-error", "may not get it")
     live = ClusterState(denied={hooks.rendered[0].ref: denied})
     assert returns_reason(hooks.predict)(HelmClient.for_stack(world(tmp_path, {}).workplace), live, ()) is denied
@@ -271,13 +271,13 @@ def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
 @pytest.mark.parametrize(
     ("there", "why"), [(SETTINGS, NOT_OURS), (marked(SETTINGS), "did not exist during the preview")]
 )
-def test_what_came_since_the_preview_is_not_deleted(tmp_path: Path, there: Tree, why: str) -> None:
+def test_object_created_since_the_preview_is_not_deleted(tmp_path: Path, there: Tree, why: str) -> None:
     found = checked(tmp_path, hook(SETTINGS), there)
     assert isinstance(found, Failure)
     assert why in found.reason.text
 
 
-def test_what_does_not_run_is_not_applied(tmp_path: Path) -> None:
+def test_skipped_hook_is_not_reported_as_applied(tmp_path: Path) -> None:
     found = checked(tmp_path, KEPT_JOB, left(KEPT_JOB))
     assert isinstance(found, HelmPlan)
     assert found.applied == ()

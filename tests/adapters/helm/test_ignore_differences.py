@@ -29,7 +29,7 @@ LIVE = ClusterState({item.ref: item.object for item in read(text("theirs: live, 
 FIELDS = IgnoredFields(RULES, index_plain_objects(read(CODE)), LIVE)
 
 
-def test_a_left_field_is_no_change_but_in_a_hook() -> None:
+def test_ignored_field_is_a_change_only_in_a_hook() -> None:
     (compared,) = compare(read(CODE), read(text("ours: two", "annotations: {}")), RULES)
     assert compared.paths == (("data", "ours"),)
     hook = "annotations: {helm.sh/hook: pre-upgrade}"
@@ -37,7 +37,7 @@ def test_a_left_field_is_no_change_but_in_a_hook() -> None:
     assert compared.paths == (("data", "theirs"),)
 
 
-def test_the_program_states_the_live_value_and_keeps_other_documents(tmp_path: Path) -> None:
+def test_post_renderer_sets_live_values_and_keeps_other_documents(tmp_path: Path) -> None:
     plugin, other = tmp_path / "it's $a plugin", text("theirs: code", name="b")
     (tmp_path / "pickle.py").write_text("raise SystemExit(1)")
     ignore_differences.write_plugin(plugin, PostRenderTask(FIELDS, "shop", read(CODE)))
@@ -49,7 +49,7 @@ def test_the_program_states_the_live_value_and_keeps_other_documents(tmp_path: P
     assert "namespace" not in done
 
 
-def test_what_helm_4_rewrites_is_as_approved_and_what_is_drawn_is_helms() -> None:
+def test_post_renderer_undoes_helm_4_reformatting_but_keeps_random_values() -> None:
     approved = read(text(r'folded: "a\n b\n", empty: null, drawn: one', name="b"))
     handed = text(r'folded: "a\n\n b", empty: "", drawn: two', FILE, "b")
     (done,) = read(PostRenderTask(FIELDS, "shop", approved).process(handed))
@@ -57,14 +57,14 @@ def test_what_helm_4_rewrites_is_as_approved_and_what_is_drawn_is_helms() -> Non
     assert done.tree["metadata"] == read(handed)[0].tree["metadata"]
 
 
-def test_no_rollback_to_a_revision_that_states_a_left_field() -> None:
+def test_rollback_is_blocked_if_stored_revision_sets_an_ignored_field() -> None:
     assert str(find_ignored_fields_risk(RULES, read(text("theirs: live")), read(CODE), LIVE, is_helm_3=True)).endswith(
         "ConfigMap/shop/a"
     )
     assert find_ignored_fields_risk(RULES, read(text("ours: one")), read(CODE), LIVE, is_helm_3=True) is None
 
 
-def test_the_program_gets_only_the_live_objects_with_ignored_fields_and_needs_those(tmp_path: Path) -> None:
+def test_post_renderer_gets_and_requires_only_objects_with_ignored_fields(tmp_path: Path) -> None:
     client, (ours, other) = answered_by({}, tmp_path), read(CODE + text("k: elsewhere", name="b"))
     live = ClusterState({**LIVE.objects, other.ref: other.object})
     post = returns_reason(ignore_differences.set_up_post_renderer)(

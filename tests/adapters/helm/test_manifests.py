@@ -37,14 +37,14 @@ def one(printed: str) -> ChartManifest:
     return item
 
 
-def test_each_document_is_an_object_in_the_place_where_helm_puts_it() -> None:
+def test_documents_are_parsed_with_source_and_default_namespace() -> None:
     assert [(item.address, item.source, item.is_hook) for item in read(TWO)] == [
         ("ConfigMap/shop/a", "web/templates/a.yaml", False),
         ("Deployment.apps/other/b", "web/templates/b.yaml", False),
     ]
 
 
-def test_documents_of_comments_only_are_none() -> None:
+def test_comment_only_documents_are_skipped() -> None:
     assert read("---\n# Source: web/templates/empty.yaml\n\n---\n# only a word\n   \n---\n\n") == []
 
 
@@ -62,12 +62,12 @@ def test_a_separator_may_carry_a_comment() -> None:
         ("apiVersion: example.com/v1\nkind: Widget", "Widget.example.com/shop/x"),
     ]
 )
-def test_what_belongs_to_the_cluster_has_no_namespace(head: str, address: str) -> None:
+def test_cluster_scoped_object_has_no_namespace(head: str, address: str) -> None:
     assert one(f"{head}\nmetadata: {{name: x}}").address == address
     assert one(f"{head}\nmetadata: {{name: x, namespace: shop}}").address == address
 
 
-def test_a_custom_kind_that_the_text_itself_brings_says_where_it_belongs() -> None:
+def test_crd_in_the_same_render_decides_the_scope() -> None:
     crd = (
         "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: widgets.example.com}\n"
         "spec: {group: example.com, scope: Cluster, names: {kind: Widget}}\n"
@@ -76,7 +76,7 @@ def test_a_custom_kind_that_the_text_itself_brings_says_where_it_belongs() -> No
     assert read(f"{widget}---\n{crd}")[0].address == "Widget.example.com/x"
 
 
-def test_a_list_is_its_items_and_an_object_that_is_only_called_list_is_one() -> None:
+def test_lists_are_flattened_only_if_they_have_items() -> None:
     both = (f"{{apiVersion: v1, kind: {kind}, metadata: {{name: a}}}}" for kind in ("ConfigMap", "Secret"))
     items = f"items: [{', '.join(both)}]"
     assert [item.address for item in read(f"apiVersion: v1\nkind: List\n{items}")] == [
@@ -100,23 +100,23 @@ def test_a_list_is_its_items_and_an_object_that_is_only_called_list_is_one() -> 
         ("example.com/x: y", False, False),
     ]
 )
-def test_hooks_and_those_that_only_helm_test_runs(annotation: str, hook: bool, only_a_test: bool) -> None:
+def test_hooks_and_test_hooks_are_recognised(annotation: str, hook: bool, only_a_test: bool) -> None:
     item = one(f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a, annotations: {{{annotation}}}}}")
     assert (item.is_hook, item.is_test_hook) == (hook, only_a_test)
 
 
 @for_each([("keep", True), ("Keep", False), ("delete", False)])
-def test_what_is_kept_says_so(policy: str, kept: bool) -> None:
+def test_keep_policy_is_recognised(policy: str, kept: bool) -> None:
     text = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a, annotations: {{helm.sh/resource-policy: {policy}}}}}"
     assert one(text).has_keep_policy is kept
 
 
-def test_a_generated_name_stands_for_a_name() -> None:
+def test_generate_name_is_used_as_the_name() -> None:
     assert one("apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: once-}").address == "Job.batch/shop/once-"
 
 
 @for_each([f"a: [{CANARY}", f"- {CANARY}", CANARY, f"a: b\n  c: {CANARY}"])
-def test_what_is_no_object_is_refused_by_its_template_never_by_its_text(text: str) -> None:
+def test_invalid_document_error_names_the_template_but_not_the_text(text: str) -> None:
     with pytest.raises(UnreadableManifest) as caught:
         read(f"---\n# Source: web/templates/odd.yaml\n{text}\n")
     assert "web/templates/odd.yaml" in str(caught.value)
@@ -124,7 +124,7 @@ def test_what_is_no_object_is_refused_by_its_template_never_by_its_text(text: st
 
 
 @for_each(["web/templates/a b.yaml", "pa$$w0rd", "web/templates/\u00e9.yaml", "x" * 302])
-def test_a_template_whose_name_is_not_plain_is_not_named(source: str) -> None:
+def test_template_with_unusual_name_is_not_shown(source: str) -> None:
     with pytest.raises(manifests.UnreadableManifest) as error:
         read(f"---\n# Source: {source}\n- x\n")
     assert error.value.place == "a document"
@@ -133,7 +133,7 @@ def test_a_template_whose_name_is_not_plain_is_not_named(source: str) -> None:
 HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\n"
 
 
-def test_what_secrets_hold_is_known_in_every_spelling() -> None:
+def test_secret_values_are_found_in_every_spelling() -> None:
     text = f"{HEAD}data: {{a: Q0FOQVJZLWE=, b: not base64}}\nstringData: {{c: CANARY-c, d: 12345}}\n---\n- odd\n"
     assert set(manifests.find_secret_values(text.encode(), "shop")) == {
         "Q0FOQVJZLWE=",
@@ -145,7 +145,7 @@ def test_what_secrets_hold_is_known_in_every_spelling() -> None:
     }
 
 
-def test_what_a_secret_of_another_shape_holds_is_known() -> None:
+def test_values_of_a_malformed_secret_are_found() -> None:
     text = f"{HEAD}data: {{a: [Q0FOQVJZLWE=]}}\nstringData: {{b: {{c: [CANARY-c, true, null]}}, d: 98765432.125}}\n"
     assert set(manifests.find_secret_values(text.encode(), "shop")) == {
         "Q0FOQVJZLWE=",
@@ -157,7 +157,7 @@ def test_what_a_secret_of_another_shape_holds_is_known() -> None:
 
 
 @for_all(one_of(any_bytes, lambda dice: any_unicode(dice).encode()))
-def test_where_a_value_of_a_secret_is_written_makes_no_difference(value: bytes) -> None:
+def test_data_and_string_data_decode_equally(value: bytes) -> None:
     encoded = manifests.decode_secret({"data": {"k": b64encode(value).decode()}})
     assert encoded == {"data": {"k": value}}
     try:
@@ -167,7 +167,7 @@ def test_where_a_value_of_a_secret_is_written_makes_no_difference(value: bytes) 
     assert manifests.decode_secret({"stringData": {"k": plain}}) == encoded
 
 
-def test_no_value_stands_in_a_repr() -> None:
+def test_values_stay_out_of_reprs() -> None:
     item = one(f"{HEAD}stringData: {{k: {CANARY}}}")
     document = next(manifests.split_documents(f"{HEAD}stringData: {{k: {CANARY}}}"))
     assert CANARY not in f"{item!r}{document!r}"

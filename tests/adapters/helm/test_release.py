@@ -14,7 +14,7 @@ from tests.strategies import between, for_all, for_each, one_of, some
 
 
 @for_each(sorted((Path(__file__).parent / "histories").iterdir()))
-def test_what_helm_printed_is_read(file: Path) -> None:
+def test_captured_history_is_parsed(file: Path) -> None:
     found = returns_reason(parse_history)(file.read_bytes())
     assert isinstance(found, History)
     assert found.state == file.stem.rpartition("-")[0]
@@ -36,19 +36,19 @@ def test_what_helm_printed_is_read(file: Path) -> None:
         ({99: "superseded", 104: "uninstalled"}, True),
     ]
 )
-def test_what_helm_refuses(states: dict[int, str], blocks: bool) -> None:
+def test_history_decides_whether_upgrade_is_blocked(states: dict[int, str], blocks: bool) -> None:
     assert History(states).blocks_upgrade == blocks
 
 
 @for_all(one_of(None, between(-9, 9), any_unicode, some(between(0, 9), 1)))
-def test_a_state_that_is_not_helms_is_unknown(state: Any) -> None:
+def test_unrecognised_state_becomes_unknown(state: Any) -> None:
     assert returns_reason(parse_history)(json.dumps([{"revision": 1, "status": state}]).encode()) == History(
         {1: "unknown"}
     )
 
 
 @for_each([None, "2", 2.0, True, [2], 0, -2, CANARY])
-def test_a_revision_that_is_no_number_is_not_read(revision: Any) -> None:
+def test_invalid_revision_number_is_refused(revision: Any) -> None:
     entries = [{"revision": 1, "status": "deployed"}, {"revision": revision, "status": "deployed"}]
     reason = returns_reason(parse_history)(json.dumps(entries).encode())
     assert isinstance(reason, Reason)
@@ -57,7 +57,7 @@ def test_a_revision_that_is_no_number_is_not_read(revision: Any) -> None:
 
 
 @for_each(["", "{}", "null", "[", CANARY, "[" * 100_000, '"x"', "NaN", b"\xff[]", f"[{'9' * 5000}]"])
-def test_a_history_that_is_no_list_is_not_read(text: str | bytes) -> None:
+def test_history_that_is_not_a_list_is_refused(text: str | bytes) -> None:
     reason = returns_reason(parse_history)(printed(text).stdout)
     assert isinstance(reason, Reason)
     assert "helm history: expected a list of revisions" in reason.what
@@ -85,7 +85,7 @@ def refusal(text: str | bytes) -> Reason:
 
 
 @for_each(["", "level=WARN msg=x\n", "WARNING: Kubernetes configuration file is world-readable\n"])
-def test_helm_says_that_there_is_no_such_release(before: str) -> None:
+def test_release_not_found_error_is_recognised(before: str) -> None:
     assert is_release_missing(exited(before + MISSING))
 
 
@@ -103,7 +103,7 @@ def test_helm_says_that_there_is_no_such_release(before: str) -> None:
         Outcome("exited", 1, MISSING.encode()),
     ]
 )
-def test_nothing_else_says_so(outcome: Outcome) -> None:
+def test_other_outcomes_do_not_mean_a_missing_release(outcome: Outcome) -> None:
     assert not is_release_missing(outcome)
 
 
@@ -111,7 +111,7 @@ def test_nothing_else_says_so(outcome: Outcome) -> None:
 
 
 @for_each(["deployed", "failed", "uninstalling", "unknown", "pending-rollback"])
-def test_state_revision_and_objects(state: str) -> None:
+def test_state_revision_and_objects_are_parsed(state: str) -> None:
     found = read(stored(config("a", k="v"), hook(config("b")), state=state, revision=12))
     assert (found.state, found.revision) == (state, 12)
     assert [(item.address, item.is_hook) for item in found.manifests] == [
@@ -120,11 +120,11 @@ def test_state_revision_and_objects(state: str) -> None:
     ]
 
 
-def test_a_release_without_objects() -> None:
+def test_release_without_objects_is_parsed() -> None:
     assert read("deployed 1\n---\n\n").manifests == []
 
 
-def test_lines_may_end_as_on_windows() -> None:
+def test_windows_line_endings_are_accepted() -> None:
     text = stored(config("a", k="v"), config("b"))
     assert read(text.replace("---\n", "---\r\n").replace("}\n", "}\r\n")) == read(text)
 
@@ -149,17 +149,17 @@ def test_lines_may_end_as_on_windows() -> None:
         stored(made())[stored(made()).index("---") :],
     ]
 )
-def test_what_does_not_begin_with_a_status_and_a_revision_is_not_read(text: str | bytes) -> None:
+def test_output_without_status_and_revision_is_refused(text: str | bytes) -> None:
     assert "helm get all: expected a status and a revision" in refusal(text).what
 
 
 @for_each([f"- {CANARY}", CANARY, f"a: [{CANARY}", f"{{{CANARY}: &a {{b: *a}}}}"])
-def test_a_manifest_that_is_not_read_is_named_by_its_template(text: str) -> None:
+def test_unreadable_manifest_is_named_by_its_template(text: str) -> None:
     reason = refusal(f"deployed 1\n---\n# Source: web/templates/x.yaml\n{text}\n")
     assert "the release's manifest: web/templates/x.yaml" in reason.what
 
 
-def test_no_value_stands_in_a_repr() -> None:
+def test_values_stay_out_of_the_repr() -> None:
     assert CANARY not in repr(read(stored(config("a", k=CANARY))))
 
 

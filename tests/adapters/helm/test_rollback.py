@@ -35,7 +35,7 @@ def left(root: Path, states: str, last: tuple[Tree, ...] = (OLD,), back: tuple[T
         ("superseded " * 9 + "uninstalled", "`helm rollback web 10 "),
     ],
 )
-def test_the_way_out_of_each_state(tmp_path: Path, states: str, command: str) -> None:
+def test_each_stuck_state_has_recovery_advice(tmp_path: Path, states: str, command: str) -> None:
     reason = left(tmp_path, states).refusal()
     assert reason.detail == "release-pending"
     assert reason.next_step.startswith(f"If no other helm is working on it: {command}")
@@ -44,7 +44,7 @@ def test_the_way_out_of_each_state(tmp_path: Path, states: str, command: str) ->
 
 @pytest.mark.parametrize("there", [True, False])
 @pytest.mark.parametrize(("last", "back"), [(ADDED, OLD), (OLD, hook(ADDED, "post-rollback"))])
-def test_no_rollback_is_named_that_would_delete(tmp_path: Path, last: Tree, back: Tree, there: bool) -> None:
+def test_advice_avoids_a_rollback_that_would_delete(tmp_path: Path, last: Tree, back: Tree, there: bool) -> None:
     scene = left(tmp_path, "deployed pending-upgrade", (last,), (back,))
     scene.live = cluster(ADDED) if there else cluster(gone=[ADDED])
     step = scene.refusal().next_step
@@ -53,7 +53,7 @@ def test_no_rollback_is_named_that_would_delete(tmp_path: Path, last: Tree, back
 
 
 @pytest.mark.parametrize("event", ["pre-upgrade", "pre-rollback"])
-def test_a_revision_is_not_put_out_whose_hook_would_be_skipped_or_delete(tmp_path: Path, event: str) -> None:
+def test_advice_avoids_completing_a_revision_with_risky_hooks(tmp_path: Path, event: str) -> None:
     scene = left(tmp_path, "failed pending-upgrade", (OLD, hook(ADDED, event)))
     scene.live = cluster(ADDED)
     step = scene.refusal().next_step
@@ -70,19 +70,19 @@ def test_a_field_of_a_failed_revision_outlives_a_client_side_upgrade(tmp_path: P
     assert told == (["data.more of ConfigMap/shop/a"] if operation == "Update" else [])
 
 
-def test_a_revision_is_not_put_out_that_has_yet_to_delete(tmp_path: Path) -> None:
+def test_advice_avoids_completing_a_revision_with_outstanding_deletes(tmp_path: Path) -> None:
     scene = left(tmp_path, "deployed pending-upgrade", (ADDED,))
     scene.live = cluster(OLD, ADDED)
     assert FORGET in scene.refusal().next_step
 
 
-def test_a_revision_that_helm_passes_over_blocks_the_next(tmp_path: Path) -> None:
+def test_unreadable_next_revision_blocks_the_deploy(tmp_path: Path) -> None:
     scene = left(tmp_path, "superseded")
     scene.live = cluster(made("Secret", "sh.helm.release.v1.web.v2"))
     assert FORGET in scene.refusal().next_step
 
 
-def test_what_a_failed_revision_left_and_the_chart_dropped_is_named(tmp_path: Path) -> None:
+def test_objects_left_by_a_failed_revision_are_named(tmp_path: Path) -> None:
     scene = left(tmp_path, "deployed failed", (OLD, ADDED))
     scene.live = cluster(OLD, ADDED)
     assert (
@@ -91,7 +91,7 @@ def test_what_a_failed_revision_left_and_the_chart_dropped_is_named(tmp_path: Pa
     )
 
 
-def test_the_second_try_of_an_install_runs_none_of_its_hooks(tmp_path: Path) -> None:
+def test_note_warns_that_a_retried_install_skips_install_hooks(tmp_path: Path) -> None:
     chart = (OLD, hook(ADDED, "post-install"))
     scene = left(tmp_path, "failed", chart)
     scene.render = printed(manifest(*chart))

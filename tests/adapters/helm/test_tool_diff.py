@@ -38,7 +38,7 @@ def test_the_plugins_own_diff_is_shown(tmp_path: Path, stdout: str, differs: boo
     assert [command.shown for command in here.runner.asked] == [False, False, True]
 
 
-def test_what_the_secrets_of_both_sides_hold_is_concealed_before_it_is_shown(tmp_path: Path) -> None:
+def test_secrets_of_both_sides_are_masked_before_the_diff_is_shown(tmp_path: Path) -> None:
     here = at(tmp_path, exited("x"))
     (here.workplace.directory / "web" / "values.yaml").write_text("password: v4lue-of-the-chart\n")
     returns_failure(show_tool_diff)(here.workplace)
@@ -46,7 +46,7 @@ def test_what_the_secrets_of_both_sides_hold_is_concealed_before_it_is_shown(tmp
     assert len(here.runner.asked) == 3
 
 
-def test_a_chart_that_wants_a_newer_kubernetes_than_helm_3_knows_is_rendered_for_the_clusters(tmp_path: Path) -> None:
+def test_helm_3_retries_with_validate_after_kube_version_error(tmp_path: Path) -> None:
     refused = exited("Error: chart requires kubeVersion: >=1.34.0-0 which is incompatible with Kubernetes v1.33.0\n")
     here = at(tmp_path, printed("all of it"), template=refused, version=printed("v3.18.0"))
     here.runner.answers |= {"helm template web ./web --namespace=shop --validate": printed(MANIFEST.format(NEW))}
@@ -55,7 +55,7 @@ def test_a_chart_that_wants_a_newer_kubernetes_than_helm_3_knows_is_rendered_for
 
 
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
-def test_a_release_that_is_not_installed_has_nothing_to_conceal(tmp_path: Path, version: str) -> None:
+def test_missing_release_is_diffed_with_the_render_masked(tmp_path: Path, version: str) -> None:
     here = at(tmp_path, printed("all of it"), get_all=exited(TEXTS[f"not-found.get-{version}"]))
     assert returns_failure(show_tool_diff)(here.workplace) == ToolDiff(differs=True)
     assert NEW in here.concealed
@@ -69,7 +69,7 @@ def test_a_release_that_is_not_installed_has_nothing_to_conceal(tmp_path: Path, 
         ("diff upgrade", "reference.norepo-diff-4.3.0", "helm diff upgrade exited with code 1: helm knows no chart "),
     ],
 )
-def test_a_command_that_fails(tmp_path: Path, command: str, text: str, words: str) -> None:
+def test_failed_command_fails_the_diff(tmp_path: Path, command: str, text: str, words: str) -> None:
     here = at(tmp_path, printed("never shown"), **{command: exited(TEXTS[text])})
     result = returns_failure(show_tool_diff)(here.workplace)
     assert isinstance(result, Failure)

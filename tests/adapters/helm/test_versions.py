@@ -41,7 +41,7 @@ def of_plugin(version: str) -> Reason | None:
     return check(printed("v4.3.0"), printed(f"{version}\n"))
 
 
-def test_the_plugin_is_asked_only_when_it_is_needed_and_once() -> None:
+def test_plugin_version_is_checked_only_when_needed_and_once() -> None:
     runner = Answering({"helm version": printed("v3.18.0"), "helm diff version": printed("3.15.11\n")})
     versions.require_helm(runner, Path("/repo"))
     assert runner.lines == ["helm version --template={{.Version}}"]
@@ -55,17 +55,17 @@ def test_the_plugin_is_asked_only_when_it_is_needed_and_once() -> None:
 
 
 @for_each(["v3.18.0", "v3.22.1", "v4.3.0", "v3.18.1-rc.1", "v3.18.0+g0123456"])
-def test_a_helm_that_serves(version: str) -> None:
+def test_supported_helm_is_accepted(version: str) -> None:
     assert of_helm(version) is None
 
 
 @for_each(["3.15.11", "v3.15.13", "3.16.0-rc.1", "4.0.0"])
-def test_a_plugin_that_serves(version: str) -> None:
+def test_supported_plugin_is_accepted(version: str) -> None:
     assert of_plugin(version) is None
 
 
 @for_each(["v3.17.4", "v3.18.0-rc.1", "v2.17.0"])
-def test_a_helm_that_is_too_old(version: str) -> None:
+def test_old_helm_is_refused(version: str) -> None:
     reason = of_helm(version)
     assert reason is not None
     assert (reason.kind, reason.names) == (
@@ -76,7 +76,7 @@ def test_a_helm_that_is_too_old(version: str) -> None:
 
 
 @for_each(["3.15.10", "3.15.11-rc.1", "2.0.0"])
-def test_a_plugin_that_is_too_old(version: str) -> None:
+def test_old_plugin_is_refused(version: str) -> None:
     reason = of_plugin(version)
     assert reason is not None
     assert (reason.kind, reason.names) == (
@@ -87,7 +87,7 @@ def test_a_plugin_that_is_too_old(version: str) -> None:
 
 
 @for_each([printed(""), printed(CANARY), printed(b"\xff"), printed("v3.18"), exited(CANARY)])
-def test_a_helm_or_a_plugin_that_prints_no_version(outcome: Outcome) -> None:
+def test_output_without_a_version_is_refused(outcome: Outcome) -> None:
     for reason, tool in (
         (check(outcome, printed("3.15.11")), "helm"),
         (check(printed("v3.18.0"), outcome), "helm diff plugin"),
@@ -101,7 +101,7 @@ def test_a_helm_or_a_plugin_that_prints_no_version(outcome: Outcome) -> None:
 @for_each(
     crossed(zip(["3.18.0", "4.3.0"]), [("missing", "helm has no command diff"), ("not-executable", "permission")])
 )
-def test_a_plugin_that_is_missing(version: str, case: str, why: str) -> None:
+def test_missing_plugin_advises_the_install_command(version: str, case: str, why: str) -> None:
     reason = check(printed(f"v{version}"), exited(TEXTS[f"plugin.{case}-{version}"]))
     assert reason is not None
     assert (reason.kind, reason.names) == ("tool-missing", {"tool": "helm diff plugin", "needed": "3.15.11"})
@@ -110,20 +110,20 @@ def test_a_plugin_that_is_missing(version: str, case: str, why: str) -> None:
 
 
 @for_each(zip(INSTALL))
-def test_a_plugin_that_is_too_old_is_replaced_by_the_command_for_this_helm(version: str) -> None:
+def test_old_plugin_advises_the_install_command_for_this_helm(version: str) -> None:
     reason = check(printed(f"v{version}"), printed("3.9.0"))
     assert reason is not None
     assert reason.next_step == f"Run `helm plugin uninstall diff`, then {INSTALL[version]}."
 
 
-def test_a_helm_that_cannot_be_started_is_told_once() -> None:
+def test_missing_helm_is_reported_and_not_the_plugin() -> None:
     missing = Outcome("not-started", None, b"", "helm: not found on PATH")
     reason = check(missing, missing)
     assert reason is not None
     assert (reason.kind, dict(reason.names)) == ("tool-missing", {"tool": "helm"})
 
 
-def test_a_tool_that_does_not_answer_in_time() -> None:
+def test_version_timeout_is_reported() -> None:
     late = Outcome("timed-out", -2, limit=1)
     for reason, doing in ((check(late, late), "helm version"), (check(printed("v3.18.0"), late), "helm diff version")):
         assert reason is not None
@@ -142,12 +142,12 @@ def test_a_tool_that_does_not_answer_in_time() -> None:
         (Outcome("interrupted", 0, b"v4.3.0"), None),
     ]
 )
-def test_the_major_version_decides_the_flags_of_a_deploy(outcome: Outcome, major: int | None) -> None:
+def test_major_version_is_recognised(outcome: Outcome, major: int | None) -> None:
     assert major is None or versions.is_helm_3(outcome) == (major == 3)
     assert (check(outcome, printed("3.15.11")) is None) == (major is not None)
 
 
-def test_a_warning_names_only_the_fault_that_the_version_has() -> None:
+def test_warning_names_only_the_bug_of_that_version() -> None:
     said = [
         versions.known_bug_warning(printed(it))
         for it in ("v3.18.0+gcc58e3f", "v3.18.1", "v3.18.4", "v3.18.5", "v4.0.0")

@@ -43,13 +43,13 @@ def printed(version: Any) -> Outcome:
     return Outcome("exited", 0, json.dumps({"clientVersion": {"gitVersion": version}}).encode())
 
 
-@for_each(CASES["a_version_that_serves"])
-def test_a_version_that_serves(version: str) -> None:
+@for_each(CASES["supported_version_is_accepted"])
+def test_supported_version_is_accepted(version: str) -> None:
     assert check(printed(version)) is None
 
 
 @for_each(["v1.33.99", "v1.9.0", "v0.99.0", "v1.33.5-eks-1", "v1.34.0-rc.1", "v1.34.0-alpha.3"])
-def test_a_version_that_is_too_old_names_found_needed_and_the_fix(version: str) -> None:
+def test_old_version_is_refused_with_found_and_needed_versions(version: str) -> None:
     reason = check(printed(version))
     assert reason is not None
     assert reason.kind == "tool-too-old"
@@ -75,7 +75,7 @@ def test_a_version_that_is_too_old_names_found_needed_and_the_fix(version: str) 
         b"[" * 100_000,
     ]
 )
-def test_a_tool_that_prints_no_version(stdout: bytes) -> None:
+def test_output_without_a_version_is_refused(stdout: bytes) -> None:
     reason = check(Outcome("exited", 1, stdout))
     assert reason is not None
     assert reason.kind == "unreadable-output"
@@ -84,20 +84,20 @@ def test_a_tool_that_prints_no_version(stdout: bytes) -> None:
     assert CANARY not in f"{reason!r} {reason.text}"
 
 
-def test_a_tool_that_cannot_be_started() -> None:
+def test_missing_kubectl_is_reported() -> None:
     reason = check(Outcome("not-started", None, b"", "kubectl: no such file"))
     assert reason is not None
     assert reason.kind == "tool-missing"
     assert "kubectl" in reason.text
 
 
-def test_a_tool_that_does_not_answer_in_time() -> None:
+def test_version_timeout_is_reported() -> None:
     reason = check(Outcome("timed-out", -2, limit=1))
     assert reason is not None
     assert reason.kind == "timed-out"
 
 
-def test_it_is_asked_once_and_reaches_no_cluster() -> None:
+def test_version_check_runs_one_client_only_command() -> None:
     runner = Answering(printed("v1.37.1"))
     adapter.check_version(runner, Path("/repo"))
     assert [command.argv for command in runner.asked] == [("kubectl", "version", "--client", "--output=json")]

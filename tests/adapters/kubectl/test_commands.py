@@ -34,7 +34,7 @@ def argv(command: Command) -> tuple[str, ...]:
     return command.argv[1:]
 
 
-def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -> None:
+def test_version_command_is_client_only_and_runs_in_the_root() -> None:
     command = version_command(ROOT)
     assert (argv(command), command.cwd) == (("version", "--client", "--output=json"), ROOT)
 
@@ -120,12 +120,12 @@ def test_the_version_is_asked_in_the_root_of_the_repo_and_reaches_no_cluster() -
         (made(KubectlTarget()).delete_pruned(own_namespaces=False), ("delete", "--ignore-not-found", "-f", PRUNE)),
     ]
 )
-def test_the_command_lines_exactly(command: Command, expected: tuple[str, ...]) -> None:
+def test_command_lines_are_exact(command: Command, expected: tuple[str, ...]) -> None:
     assert argv(command) == expected
     assert command.cwd == ROOT / "web"
 
 
-def test_a_candidate_read_alone_is_looked_for_where_it_was_written() -> None:
+def test_get_one_uses_the_namespace_of_the_candidate() -> None:
     reading = ("--ignore-not-found", "--show-managed-fields", "--output=json")
     alone = made().get_one
     assert argv(alone("Widget.e.com", "w", "other")) == (
@@ -153,33 +153,33 @@ EVERY = [
 ]
 
 
-def test_no_kuberc_of_a_person_and_no_file_outside_the_private_directory() -> None:
+def test_commands_disable_kuberc_and_use_the_private_tmpdir() -> None:
     for command in EVERY:
         assert command.env["KUBERC"] == "off"
         assert command.env["TMPDIR"] == "/private"
     assert version_command(ROOT).env["KUBERC"] == "off"
 
 
-def test_the_diff_program_is_the_records_and_is_set_for_the_diffs_that_are_read_alone() -> None:
+def test_external_diff_is_set_only_for_parsed_diffs() -> None:
     for command in EVERY:
         reads = command.argv[1] == "diff"
         assert command.env.get("KUBECTL_EXTERNAL_DIFF") == ("diff -N -U1000000" if reads else None)
 
 
-def test_a_persons_diff_keeps_the_diff_program_and_the_kuberc_of_the_job() -> None:
+def test_user_diff_keeps_the_external_diff_and_kuberc_of_the_job() -> None:
     command = made().diff_for_user()
     assert command.env == {"TMPDIR": "/private"}
     assert command.shown
     assert not any(other.shown for other in EVERY)
 
 
-def test_only_what_changes_the_cluster_is_given_time_to_end() -> None:
+def test_only_apply_and_delete_are_marked_as_writing() -> None:
     writing = {command.argv[1:4] for command in EVERY if command.writes}
     assert {verb for verb, *_flags in writing} == {"apply", "delete"}
     assert not made().dry_run_probes().writes
 
 
-def test_nothing_shows_a_secret_or_prunes_by_kubectls_own_means() -> None:
+def test_no_command_shows_secrets_or_uses_kubectl_pruning() -> None:
     flags = {flag.partition("=")[0] for command in EVERY for flag in command.argv}
     assert flags.isdisjoint({"--show-secrets", "--prune", "--all", "--applyset", "--force", "--validate"})
 
@@ -193,8 +193,8 @@ def test_private_paths_have_placeholders() -> None:
 CONFIG = "error: trouble configuring builtin PatchTransformer with config: `\n"
 
 
-@for_each(CASES["what_kustomize_quotes_of_a_set_that_it_could_not_render_is_left_out_of_the_log"])
-def test_what_kustomize_quotes_of_a_set_that_it_could_not_render_is_left_out_of_the_log(said: str) -> None:
+@for_each(CASES["text_quoted_by_a_kustomize_error_is_left_out_of_the_log"])
+def test_text_quoted_by_a_kustomize_error_is_left_out_of_the_log(said: str) -> None:
     relayed = [line for line in map(StderrFilter(made().kustomize()), said.split("\n")) if line is not None]
     assert relayed[0].startswith(said[:20])
     assert relayed[-1].endswith("(all that follows is left out)")
@@ -210,7 +210,7 @@ def test_what_kustomize_quotes_of_a_set_that_it_could_not_render_is_left_out_of_
         """error: unable to decode "set.yaml": Object 'Kind' is missing in '{"data":{"k":"CANARY"}}'""",
     ]
 )
-def test_what_an_error_quotes_as_unreadable_is_left_out_of_the_log(said: str) -> None:
+def test_text_quoted_by_a_parse_error_is_left_out_of_the_log(said: str) -> None:
     for command in (*EVERY, made().diff_for_user()):
         relayed = StderrFilter(command)(said)
         assert relayed is not None or command.tried
@@ -235,7 +235,7 @@ def test_a_stack_that_sets_nothing_adds_no_flag() -> None:
     assert target().manager == "kubectl"
 
 
-def test_every_option_is_read_from_the_names_the_records_give_it() -> None:
+def test_every_option_is_read_into_the_target() -> None:
     left = [{"kind": "Job", "paths": ["spec.suspend"]}]
     options = {
         "context": "c",
@@ -258,7 +258,7 @@ def test_every_option_is_read_from_the_names_the_records_give_it() -> None:
     )
 
 
-def test_the_flags_stand_in_one_order() -> None:
+def test_flags_have_a_fixed_order() -> None:
     full = target(context="c", namespace="n", forceConflicts=True, fieldManager="m")
     assert full.apply_flags() == ("--context=c", "--namespace=n", "--force-conflicts", "--field-manager=m")
     assert full.cluster_flags() == ("--context=c", "--namespace=n")
@@ -274,7 +274,7 @@ def test_a_context_never_reads_as_a_flag(context: str) -> None:
 # on disk
 
 
-def test_a_private_file_is_for_its_owner_alone_and_its_digest_is_kept(tmp_path: Path) -> None:
+def test_private_file_is_owner_only_and_has_its_digest(tmp_path: Path) -> None:
     path, files = tmp_path / "manifests.yaml", PrivateFiles(tmp_path)
     for content in (b"longer than the next", b"a: 1\n"):
         digest = files.write(path.name, content)
@@ -284,7 +284,7 @@ def test_a_private_file_is_for_its_owner_alone_and_its_digest_is_kept(tmp_path: 
         assert files.has_digest(path.name, digest)
 
 
-def test_a_file_that_changed_or_is_gone_does_not_hold_its_digest_any_more(tmp_path: Path) -> None:
+def test_changed_or_missing_file_fails_the_digest_check(tmp_path: Path) -> None:
     path, files = tmp_path / "manifests.yaml", PrivateFiles(tmp_path)
     digest = files.write(path.name, b"a: 1\n")
     path.write_bytes(b"a: 1\n\n")

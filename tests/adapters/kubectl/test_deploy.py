@@ -49,13 +49,15 @@ def deployed(private: Path, runner: Warned, *pairs: Pair, deletes: tuple[Candida
         ("server rejected managed fields migration to", "the server is away", "an object"),
     ],
 )
-def test_a_deploy_fails_that_kubectl_only_warns_of(tmp_path: Path, what: str, error: str, names: str) -> None:
+def test_error_that_kubectl_reports_as_a_warning_fails_the_deploy(
+    tmp_path: Path, what: str, error: str, names: str
+) -> None:
     result = deployed(tmp_path, Warned(f"Warning: {what} Server-Side Apply. {RETRIED}{error}\n"))
     assert isinstance(result, Failure)
     assert result.reason.names == {"objects": names}
 
 
-def test_another_warning_fails_no_deploy(tmp_path: Path) -> None:
+def test_other_warnings_do_not_fail_the_deploy(tmp_path: Path) -> None:
     assert isinstance(deployed(tmp_path, Warned("Warning: failed to see why this is deprecated\n")), Deployed)
 
 

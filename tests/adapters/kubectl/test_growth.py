@@ -46,7 +46,7 @@ def calls(work: Callable[[int], int], size: int) -> int:
 @pytest.mark.parametrize(
     "work", [one_name_in_many_namespaces, many_deletes_beside_many_others, many_listed_that_are_gone]
 )
-def test_four_times_the_objects_are_at_most_four_times_the_calls(work: Callable[[int], int]) -> None:
+def test_calls_grow_linearly_with_the_objects(work: Callable[[int], int]) -> None:
     assert calls(work, 120) <= 4.1 * calls(work, 30)
 
 
@@ -54,6 +54,6 @@ NAMED = (one_of("ConfigMap", "Role"), one_of("a", "b"), one_of(None, "t", "u"))
 
 
 @for_all(some(builds(manifest, *NAMED), 6), builds(live, *NAMED), one_of(None, "t"))
-def test_a_look_up_by_name_finds_what_a_search_does(stated, found, home) -> None:
+def test_index_lookup_matches_linear_search(stated, found, home) -> None:
     first = next((number for number, each in enumerate(stated) if each.matches(found, home)), None)
     assert ObjectIndex(((each, number) for number, each in enumerate(stated)), home).find(found) == first

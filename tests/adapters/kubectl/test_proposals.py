@@ -61,18 +61,18 @@ def test_manifests_are_found_behind_documents_of_comments(tmp_path: Path, before
         ("v1", "Config"),
     ],
 )
-def test_files_for_a_program_are_no_manifests(tmp_path: Path, version: str, kind: str) -> None:
+def test_config_files_of_known_programs_are_not_manifests(tmp_path: Path, version: str, kind: str) -> None:
     write(tmp_path, "catalog-info.yaml", f"apiVersion: {version}\nkind: {kind}\nmetadata: {{name: a}}\n")
     write(tmp_path, "app/all.yaml")
     assert [one.path for one in propose(tmp_path)] == ["app"]
 
 
 @pytest.mark.parametrize("name", [".linter.yml", "linter.yml", "tools/.linter.yml"])
-def test_the_settings_of_an_unknown_program_are_no_stack(tmp_path: Path, name: str) -> None:
+def test_config_of_an_unknown_program_is_not_a_stack(tmp_path: Path, name: str) -> None:
     assert found(tmp_path, {name: manifest("Config", "a", version="linter.example/v1")}) == ({}, {})
 
 
-def test_every_environment_is_a_stack_and_no_part_of_one(tmp_path: Path) -> None:
+def test_environments_are_stacks_but_their_parts_are_not(tmp_path: Path) -> None:
     files = {
         "overlays/test/": "{resources: [../../base], namePrefix: test-}",
         "overlays/dev/": "{resources: [../../base], namespace: dev, patches: [{path: ../../tweaks/a.yaml}]}",
@@ -95,18 +95,18 @@ def test_every_environment_is_a_stack_and_no_part_of_one(tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize("sample", ["test", "docs", "examples", "hack", "config/samples", "src/smoke-tests", "e2e"])
-def test_samples_count_only_where_there_is_nothing_else(tmp_path: Path, sample: str) -> None:
+def test_samples_are_proposed_only_if_there_is_nothing_else(tmp_path: Path, sample: str) -> None:
     assert list(found(tmp_path, {f"{sample}/one/a.yaml": app()})[0]) == [f"{sample}/one"]
     stacks, left_out = found(tmp_path, BASE | {"tests/": "resources: [../base]"})
     assert (list(stacks), list(left_out)) == (["base"], [sample])
 
 
 @pytest.mark.parametrize("path", ["apps/docs", "k8s/test", "envs/test", "latest"])
-def test_what_only_sounds_like_a_sample_is_a_stack(tmp_path: Path, path: str) -> None:
+def test_name_that_only_resembles_a_sample_is_a_stack(tmp_path: Path, path: str) -> None:
     assert path in found(tmp_path, {f"{path}/a.yaml": app("other"), "k8s/prod/a.yaml": app()})[0]
 
 
-def test_of_files_that_are_alternatives_one_is_the_stack(tmp_path: Path) -> None:
+def test_only_one_of_alternative_files_is_a_stack(tmp_path: Path) -> None:
     stacks, left_out = found(
         tmp_path, {"m/core.yaml": app(), "m/install.yaml": app() + app("ui"), "m/ha/a.yaml": app()}
     )
@@ -114,12 +114,12 @@ def test_of_files_that_are_alternatives_one_is_the_stack(tmp_path: Path) -> None
     assert left_out == dict.fromkeys(["m/core.yaml", "m/ha"], "alternatives to m/install.yaml")
 
 
-def test_what_goes_with_each_alternative_is_a_stack_too(tmp_path: Path) -> None:
+def test_file_shared_by_the_alternatives_is_a_stack_too(tmp_path: Path) -> None:
     stacks, _ = found(tmp_path, {"install.yaml": app(), "other.yaml": app(), "rights.yaml": manifest("Role", "web")})
     assert sorted(stacks) == ["install.yaml", "rights.yaml"]
 
 
-def test_one_common_workload_makes_no_alternative_and_two_of_four_do(tmp_path: Path) -> None:
+def test_alternatives_need_more_than_one_shared_workload(tmp_path: Path) -> None:
     runs = {"install": ["web", "redis"], "blog": ["blog", "redis"], "full": ["web", "redis", "x", "y"]}
     files = {f"{path}/a.yaml": "".join(map(app, names)) for path, names in runs.items()}
     stacks, left_out = found(tmp_path, files | {"blog/b.yaml": manifest("ConfigMap", "blog")})
@@ -153,7 +153,7 @@ def test_a_file_of_comments_does_not_split_a_directory(tmp_path: Path) -> None:
         ("", "resources: [.]", "parts of"),
     ],
 )
-def test_what_cannot_be_applied_is_left_out_with_its_reason(tmp_path: Path, name: str, text: str, why: str) -> None:
+def test_unappliable_directory_is_left_out_with_a_reason(tmp_path: Path, name: str, text: str, why: str) -> None:
     stacks, left_out = found(tmp_path, {"app/a.yaml": manifest("ConfigMap", "a"), f"app/{name}": text})
     assert not stacks
     assert why in left_out["app"]
@@ -173,7 +173,7 @@ def test_one_application_in_several_directories_is_one_stack(tmp_path: Path, fil
     assert ["recursive" in one.options for one in stacks.values()] == [False] * len(files)
 
 
-def test_a_stack_depends_on_the_one_that_brings_what_it_needs(tmp_path: Path) -> None:
+def test_stack_depends_on_the_stack_that_provides_its_namespace_or_crd(tmp_path: Path) -> None:
     definition = manifest("CustomResourceDefinition", "cats.pets.example", version="apiextensions.k8s.io/v1")
     files = {
         "apps/pets/a.yaml": definition + "spec:\n  group: pets.example\n",
@@ -186,7 +186,7 @@ def test_a_stack_depends_on_the_one_that_brings_what_it_needs(tmp_path: Path) ->
     assert stacks["apps/blog"].unsure == "needs the namespace blog in the cluster"
 
 
-def test_stacks_that_need_each_other_get_no_circle(tmp_path: Path) -> None:
+def test_mutual_needs_create_no_dependency_cycle(tmp_path: Path) -> None:
     files = {"a/a.yaml": SHOP + app("a", "blog"), "b/b.yaml": manifest("Namespace", "blog") + app("b", "shop")}
     assert [one.depends_on for one in found(tmp_path, files)[0].values()] == [(), ()]
 
@@ -249,7 +249,7 @@ contents = builds("".join, some(one_of(one_of(*PIECES), one_of(*PIECES), text_of
 
 
 @seeds
-def test_whatever_the_files_hold_a_stack_is_there_and_not_also_left_out(tmp_path, seed):
+def test_proposed_stack_always_exists_and_is_not_also_left_out(tmp_path, seed):
     dice = dice_of(seed)
     for root in (tmp_path / str(number) for number in range(20)):
         root.mkdir()
@@ -258,7 +258,7 @@ def test_whatever_the_files_hold_a_stack_is_there_and_not_also_left_out(tmp_path
 
 
 @pytest.mark.parametrize(("namespace", "is_told"), [("shop", False), ("", True)])
-def test_the_option_namespace_is_advised_only_where_an_object_names_none(
+def test_namespace_option_is_advised_only_if_an_object_has_none(
     tmp_path: Path, namespace: str, *, is_told: bool
 ) -> None:
     role = manifest("ClusterRole", "reader", "", "rbac.authorization.k8s.io/v1")
@@ -287,6 +287,6 @@ def test_uninstallers_unused_bases_and_tooling_are_left_out(tmp_path: Path, file
     assert len(left_out) == 1
 
 
-def test_an_uninstaller_does_not_make_a_part_of_what_it_removes(tmp_path: Path) -> None:
+def test_directory_referenced_by_an_uninstaller_is_still_a_stack(tmp_path: Path) -> None:
     files = {"web/": "resources: [a.yaml]", "web/a.yaml": app(), "teardown/": "resources: [../web]"}
     assert set(found(tmp_path, files)[0]) == {"web"}

@@ -50,7 +50,7 @@ def took(stderr: str, *names: str) -> Outcome:
         (["a", "copy"], {"object": "sluiceway-fe2582ff40821a0e", "inventory": "sluiceway-fe2582ff40821a0e"}),
     ],
 )
-def test_what_a_webhook_denies_is_the_first_object_that_is_not_applied(taken: list[str], names: dict[str, str]) -> None:
+def test_webhook_denial_is_attributed_to_the_first_unapplied_object(taken: list[str], names: dict[str, str]) -> None:
     outcome = took(DENIED, *taken)
     previewed, deployed = (
         explain_diff_error(kubectl(outcome), reason_of(DENIED)),
@@ -64,7 +64,7 @@ def test_what_a_webhook_denies_is_the_first_object_that_is_not_applied(taken: li
 
 @pytest.mark.parametrize("said", [DENIED, TEXTS["webhook-conflict.diff"]])
 @pytest.mark.parametrize("dry_run", [Outcome("exited", 0), Outcome("timed-out"), took(TEXTS["refused.apply"])])
-def test_no_object_is_guessed_where_the_dry_run_ends_otherwise(said: str, dry_run: Outcome) -> None:
+def test_no_object_is_guessed_if_the_dry_run_ends_differently(said: str, dry_run: Outcome) -> None:
     assert explain_diff_error(kubectl(dry_run), reason_of(said)) == reason_of(said)
 
 
@@ -84,7 +84,7 @@ def test_a_diff_that_crashed_is_explained_by_the_dry_run() -> None:
         ("csa-port.diff", applied(), None, "The job log shows why."),
     ]
 )
-def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any], stated: Any, ending: str) -> None:
+def test_advice_depends_on_field_ownership(said: str, holder: dict[str, Any], stated: Any, ending: str) -> None:
     reason = reason_of(TEXTS[said])
     kind, name = reason.names["kind"], reason.names["object"]
     metadata = owned_by(holder, annotations={LAST_APPLIED: "{}"})
@@ -102,6 +102,6 @@ def test_the_way_out_is_told_by_who_holds_what(said: str, holder: dict[str, Any]
         ("policy.apply", manifest(name="pol"), "the admission policy units-policy denied pol (configmaps)"),
     ]
 )
-def test_the_manifest_is_found(said: str, odd: Manifest, words: str) -> None:
+def test_error_is_located_in_its_manifest(said: str, odd: Manifest, words: str) -> None:
     manifests = (*SET, manifest("Secret", "pol"), replace(odd, line=9))
     assert f"web/a.yaml:9: {words}" in locate_error(reason_of(TEXTS[said]), manifests, "kubectl diff").what

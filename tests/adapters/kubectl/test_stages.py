@@ -45,12 +45,12 @@ def definition(scope="Namespaced", spec=None):
         ),
     ]
 )
-def test_what_an_object_needs_of_its_set(one, scope, needed):
+def test_dependencies_of_an_object_within_its_set_are_found(one, scope, needed):
     others = [manifest("Namespace", "shop"), manifest("ServiceAccount", "a"), manifest("Role", "r", f"{RBAC}/v1", "x")]
     assert list(Dependencies([one, definition(scope), *others], "shop").required_by(one)) == needed
 
 
-def test_the_pieces_of_a_set_keep_their_bytes():
+def test_reordered_manifests_keep_their_text():
     texts = [
         f"apiVersion: v1 # why\nkind: ConfigMap\nmetadata: {{name: {name}}}\ndata:\n  k: |+\n    x\n\n" for name in "ab"
     ]
@@ -94,7 +94,7 @@ SET = {"x-kubernetes-list-type": "set"}
         "a set",
     ],
 )
-def test_the_forecast_of_an_apply(schema, live, held, stated, after):
+def test_forecast_predicts_the_applied_spec(schema, live, held, stated, after):
     entries = [
         {"manager": manager, "operation": "Apply", "fieldsV1": {"f:spec": fields}}
         for manager, fields in zip(("kubectl", "operator"), held, strict=True)
@@ -120,7 +120,7 @@ def test_the_forecast_of_an_apply(schema, live, held, stated, after):
         ({"b": 1}, {"a": "1"}, "Webhook", "last written as example.com/v0"),
     ]
 )
-def test_what_no_order_mends(stated, live, strategy, said):
+def test_schema_errors_that_staging_cannot_fix_are_reported(stated, live, strategy, said):
     kind = definition(spec={"properties": {"a": {"type": "integer"}, "b": {}}}).tree
     (stored,) = definition(spec={"properties": {"a": {}}}).tree["spec"]["versions"]
     kind["spec"]["versions"].append({**stored, "name": "v2", "storage": True})

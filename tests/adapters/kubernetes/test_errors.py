@@ -251,7 +251,7 @@ def test_invalid_fields_name_neither_keys_nor_values(rounds: int) -> None:
         ("interrupted", "tool-error", "was asked to end"),
     ],
 )
-def test_a_command_that_did_not_exit(tool: Tool, ended: End, kind: str, words: str) -> None:
+def test_command_that_did_not_exit_is_reported_by_how_it_ended(tool: Tool, ended: End, kind: str, words: str) -> None:
     stderr = tool.texts["conflict-one.diff" if tool is KUBECTL else "conflict.one-4.3.0"]
     reason = tool.failed(Outcome(ended, -2, b"", stderr, limit=10))
     assert (reason.kind, reason.detail) == (kind, None)

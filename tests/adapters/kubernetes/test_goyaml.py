@@ -177,7 +177,7 @@ def test_what_looks_like_an_anchor_an_alias_or_a_tag_is_read() -> None:
         assert is_same_tree(load(text, refuse_tags=True), load(text)), text
 
 
-def test_floats_and_dates_are_never_objects_of_python() -> None:
+def test_floats_and_dates_do_not_become_native_python_types() -> None:
     tree = load("a: 2020-01-01\nb: 1.5\nc: 2001-12-14t21:59:43Z\n")
     assert [type(value) for value in tree.values()] == [str, Float, str]
 

@@ -96,7 +96,7 @@ def test_managed_fields_provide_the_merge_key_of_a_custom_list() -> None:
     assert lines(before, after) == ["~ pools[a].name", "+ pools[b]"]
 
 
-def test_nothing_of_a_secret_is_named() -> None:
+def test_secret_keys_and_item_names_are_not_shown() -> None:
     after = {"kind": "Secret", "data": {"CANARY": "CANARY"}, **env("CANARY")}
     assert lines({"kind": "Secret"}, after, "data.*", "env[*].*") == ["+ data", "+ env[0]"]
 

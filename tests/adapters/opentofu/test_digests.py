@@ -55,7 +55,7 @@ def local(expression):
     ],
     ids=lambda code: ascii(code)[:40],
 )
-def test_another_meaning_is_another_digest(digest, first, second):
+def test_different_meaning_changes_the_digest(digest, first, second):
     assert digest(first) != digest(second)
 
 
@@ -72,7 +72,7 @@ def test_another_meaning_is_another_digest(digest, first, second):
     ],
     ids=lambda code: ascii(code)[:40],
 )
-def test_layout_does_not_count(digest, first, second):
+def test_layout_does_not_change_the_digest(digest, first, second):
     assert digest(first) == digest(second)
 
 

@@ -57,7 +57,7 @@ def test_a_tool_that_was_killed_or_crashed_may_have_left_its_lock(exit_code, has
     assert any("force-unlock" in note for note in failure.notes) == has_note
 
 
-def test_a_state_that_was_not_saved_has_note_of_an_interrupted_apply_too():
+def test_interrupted_apply_also_notes_an_unsaved_state():
     diagnostics = read_messages("state-not-saved.apply.opentofu-1.12.6", LogWriter(lambda _line: None, ())).diagnostics
     failure = explain_failure(APPLY, Outcome("interrupted", 1), diagnostics)
     assert "asked to end" in failure.reason.what

@@ -42,7 +42,7 @@ def test_any_text_gives_an_outline():
         assert parse("first = 1\n" + "".join(rng.choices(PIECES, k=12))).attributes["first"] == ("1",)
 
 
-def test_an_interpolation_may_hold_quotes_and_braces():
+def test_interpolation_may_contain_quotes_and_braces():
     body = parse('a = "x${f("}", {k = "\\""})}y"\r\nb { c = true }\r\n')
     assert body.attributes == {"a": ('x${f("}", {k = """})}y',)}
     assert isinstance(body.attributes["a"][0], Quoted)

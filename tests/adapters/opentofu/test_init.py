@@ -74,7 +74,7 @@ def test_a_module_that_terragrunt_calls_is_no_stack_even_with_a_backend(tmp_path
     assert list(Initialised(tmp_path, files).stacks) == ["bootstrap"]
 
 
-def test_beside_terragrunt_a_root_module_needs_backend_settings_of_its_own(tmp_path):
+def test_root_module_in_a_terragrunt_repo_needs_its_own_backend_settings(tmp_path):
     files = {"locked/main.tf": "", f"locked/{LOCK}": "", "empty/main.tf": backend("s3"), "own/main.tf": s3("own")}
     unit = 'terraform {\n source = get_env("SOURCE")\n}'
     repo = Initialised(tmp_path / "live", {**files, "prod/terragrunt.hcl": unit})
@@ -269,7 +269,7 @@ def test_a_stack_depends_on_the_one_whose_state_it_reads(tmp_path, writer, reade
     assert "guessed" not in repo.comments
 
 
-def test_a_state_whose_bucket_is_open_is_guessed_among_the_nearest(tmp_path):
+def test_remote_state_with_unknown_bucket_is_matched_to_the_nearest_stack(tmp_path):
     reader = remote_state("s3", '{ bucket = var.bucket, key = "net" }')
     files = {f"{place}/net/a.tf": backend("s3", 'key = "net"') for place in ("eu", "us")}
     files |= {"eu/web/a.tf": s3("a") + 'module "m" { source = "./m" }', "eu/web/m/a.tf": reader}
@@ -278,7 +278,7 @@ def test_a_state_whose_bucket_is_open_is_guessed_among_the_nearest(tmp_path):
     assert "may read the state of eu/net or us/net" in repo.comments
 
 
-def test_dependencies_make_no_circle_and_odd_names_stay_text(tmp_path):
+def test_dependencies_form_no_cycle_and_odd_names_are_quoted(tmp_path):
     def reading(own, *others):
         return s3(own) + "".join(remote_state("s3", f'{{ bucket = "state", key = "{key}" }}') for key in others)
 
@@ -288,7 +288,7 @@ def test_dependencies_make_no_circle_and_odd_names_stay_text(tmp_path):
     assert "allows no cycles" in repo.comments
 
 
-def test_a_path_that_no_file_can_have_is_skipped(tmp_path):
+def test_invalid_file_path_is_skipped(tmp_path):
     code = backend("local", r'path = "\ud800"') + r'locals { a = file("./\ud800/a.yaml") }'
     assert list(Initialised(tmp_path, {"net/a.tf": code, "k8s/all.yaml": app("a")}).stacks) == ["k8s", "net"]
 

@@ -123,7 +123,7 @@ def test_error_is_redacted_if_its_expression_leads_to_a_secret(tool, expression,
         ('{"resource": {"db": {"a": {"size": "${var.secret}"}}}}', 1),
     ],
 )
-def test_a_provider_may_quote_more_than_the_line_that_it_blames(tool, code, line):
+def test_provider_error_is_redacted_beyond_the_line_that_it_names(tool, code, line):
     logged = tool.logged(code, line=line, address="db.a", summary="expected value, got QUOTED", detail="")
     assert logged.startswith("Error: expected value, *** (db.a, case.tf")
     assert "QUOTED" not in logged
@@ -213,7 +213,7 @@ def test_the_secrets_of_a_state_are_its_marked_attributes_and_outputs():
         ({"value": "production"}, True),
     ],
 )
-def test_a_marked_short_word_hides_only_its_copies(values, hides_longer):
+def test_marked_short_word_hides_only_exact_copies(values, hides_longer):
     change = {"after": values, "after_sensitive": {"value": True}}
     secrets, word = PlanSecrets({"resource_changes": [{"change": change}]}), values["value"]
     assert (secrets.for_object({}).is_secret_value(word), secrets.for_object(change).is_secret_value(f"{word}-db")) == (

@@ -55,7 +55,7 @@ def test_a_copy_of_a_marked_map_shows_neither_key_nor_value(key, value):
         (["m", "k"], ("m",)),
     ],
 )
-def test_what_forces_a_replace(path, keys):
+def test_replace_keys_come_from_replace_paths(path, keys):
     before, after = ({"l": [value], "same": 1, "m": {"k": value}} for value in (1, 2))
     result = planned(before, after, ("create", "delete"), replace_paths=[path], after_sensitive={"m": True})
     assert (result.change.op, result.change.replace_keys) == ("replace", keys)
@@ -84,6 +84,6 @@ def test_too_deep_a_plan_is_refused(depth):
         load_object(b'{"a":' * depth + b"1" + b"}" * depth, "here")
 
 
-def test_the_deepest_plan_is_read():
+def test_plan_just_below_the_depth_limit_is_read():
     before, after = (json.loads('{"a":' * 195 + leaf + "}" * 195) for leaf in "12")
     assert planned(before, after, ("delete", "create")).change.changed_keys == (".".join("a" * 195),)

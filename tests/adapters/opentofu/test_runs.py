@@ -226,7 +226,7 @@ def test_an_output_beside_an_object_is_on_the_row_and_in_the_hash(tofu, action, 
 
 @pytest.mark.parametrize("is_unknown", [False, True])
 @pytest.mark.parametrize(("attribute", "counts"), [("input", True), ("last_backup", False)])
-def test_an_output_counts_unless_it_follows_what_the_provider_updates(tofu, attribute, counts, is_unknown):
+def test_output_is_hashed_unless_it_follows_a_provider_update(tofu, attribute, counts, is_unknown):
     code = f'resource "terraform_data" "a" {{ input = 1 }}\noutput "o" {{ value = terraform_data.a.{attribute} }}'
     (tofu.world.root / "net/main.tf").write_text(code)
 
@@ -279,7 +279,7 @@ output "p" { value = local.command }
         ("b = x.y.id, c = [1, 2],", "c = [\n1,\n2,\n] # why\nb = x.y.id\n", False),
     ],
 )
-def test_with_an_unknown_argument_all_code_counts_but_not_its_layout(tofu, old, new, counts):
+def test_unknown_argument_hashes_all_code_but_not_its_layout(tofu, old, new, counts):
     def hash_of(code):
         (tofu.world.root / "net/main.tf").write_text(code)
         return tofu.preview().hash

@@ -35,7 +35,7 @@ def arrange(tofu, code, *, role="preview", account="1", output=None):
     ("use", "is_named"),
     [("data.aws_caller_identity.me.account_id", False), ("jsonencode(data.aws_caller_identity.me)", True)],
 )
-def test_the_account_counts_and_the_role_does_not(tofu, use, is_named):
+def test_hash_covers_the_account_but_not_the_role(tofu, use, is_named):
     def row(**caller):
         arrange(tofu, f'resource "terraform_data" "a" {{ output = {use} }}', **caller)
         return tofu.preview()
@@ -47,7 +47,7 @@ def test_the_account_counts_and_the_role_does_not(tofu, use, is_named):
 OUTPUT = 'resource "terraform_data" "a" {}\noutput "caller" { value = data.aws_caller_identity.me.arn }'
 
 
-def test_an_output_with_the_caller_does_not_keep_an_object_from_being_deployed(tofu):
+def test_caller_identity_in_an_output_does_not_block_deploying_an_object(tofu):
     arrange(tofu, OUTPUT, output="beside")
     approved = tofu.preview().hash
     arrange(tofu, OUTPUT, role="deploy", output="beside")
@@ -55,7 +55,7 @@ def test_an_output_with_the_caller_does_not_keep_an_object_from_being_deployed(t
     assert tofu.deploy(lambda _row: Approved(approved)).outcome == "deployed"
 
 
-def test_an_output_with_the_caller_alone_moves_and_names_its_source(tofu):
+def test_caller_identity_in_the_only_change_moves_the_deploy_and_is_named(tofu):
     arrange(tofu, OUTPUT, output="alone")
     previewed = tofu.preview()
     arrange(tofu, OUTPUT, role="another session", output="alone")
@@ -79,7 +79,7 @@ def test_an_output_with_the_caller_alone_moves_and_names_its_source(tofu):
         ('input = 1\nlifecycle {\nignore_changes = [x]\n}\nprovisioner "x" {}', True),
     ],
 )
-def test_other_code_counts_only_if_the_plan_leaves_something_unstated(tofu, body, is_stated):
+def test_unrelated_code_is_hashed_only_if_the_plan_has_unknown_values(tofu, body, is_stated):
     def hash_with(other):
         arrange(tofu, f'resource "terraform_data" "a" {{\n{body}\n}}\nlocals {{ unrelated = {other} }}')
         return tofu.preview().hash
@@ -87,7 +87,7 @@ def test_other_code_counts_only_if_the_plan_leaves_something_unstated(tofu, body
     assert (hash_with(1) == hash_with(2)) == is_stated
 
 
-def test_a_file_that_a_planned_value_names_counts(tofu):
+def test_hash_covers_a_file_named_by_a_planned_value(tofu):
     def hash_with(content):
         (tofu.world.root / "net/CANARY-2").write_text(content)
         return tofu.preview().hash

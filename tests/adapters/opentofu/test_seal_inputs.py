@@ -35,7 +35,7 @@ def gaps(row):
         'templatefile("plain.tftpl", {})',
     ],
 )
-def test_a_file_outside_the_module_counts_if_its_path_can_be_worked_out(tofu, expression):
+def test_hash_covers_a_file_outside_the_module_if_its_path_is_known(tofu, expression):
     def row(role):
         template = '${file("../cfg/prod.yaml")}'
         write(tofu, {"main.tf": unknown_argument(expression), "../cfg/prod.yaml": role, "plain.tftpl": template})
@@ -61,13 +61,13 @@ def test_the_row_names_code_that_may_read_a_file_anywhere(tofu, expression):
     assert "files that are read by a computed path (terraform_data.a)" in gaps(tofu.preview())
 
 
-def test_a_computed_path_is_no_gap_if_the_plan_states_the_result(tofu):
+def test_computed_path_needs_no_note_if_the_plan_has_the_result(tofu):
     write(tofu, {"main.tf": 'resource "terraform_data" "a" { input = file(join("/", ["..", "x"])) }'})
 
     assert not gaps(tofu.preview())
 
 
-def test_the_variable_that_chooses_a_provider_in_json_counts(tofu):
+def test_hash_covers_the_variable_that_selects_a_provider_in_json(tofu):
     def hash_with(region):
         resource = {"terraform_data": {"a": {"provider": "terraform.by[var.region]"}}}
         write(tofu, {"main.tf": 'variable "region" {}', "a.tf.json": json.dumps({"resource": resource})})
@@ -91,7 +91,7 @@ def test_reading_a_whole_object_covers_the_attributes_named_in_the_code(tofu):
     assert hash_with(size=1, last_backup=1) == hash_with(size=1, last_backup=2) != hash_with(size=9, last_backup=1)
 
 
-def test_a_directory_with_the_name_of_an_attribute_does_not_count(tofu):
+def test_hash_ignores_a_directory_named_like_an_attribute(tofu):
     def hash_with(text):
         write(tofu, {"input/notes.md": text})
         return tofu.preview().hash
@@ -107,7 +107,7 @@ def test_an_untracked_file_of_a_provider_is_named_as_not_covered(tofu, monkeypat
     assert "only providers use (account.txt)" in gaps(tofu.preview())
 
 
-def test_moved_names_a_providers_secret_in_a_var_file(tofu):
+def test_moved_deploy_names_a_provider_secret_in_a_var_file(tofu):
     code = 'resource "terraform_data" "a" {}\nvariable "t" { sensitive = true }\nprovider "terraform" { token = var.t }'
     write(tofu, {"main.tf": code, "job.auto.tfvars": 't = "the first token"'})
     approved = tofu.preview().hash
@@ -130,7 +130,7 @@ def test_unknown_path_covers_only_tracked_files(tofu, monkeypatch, has_git):
     assert hash_with({"policy.json": "admin"}) != first
 
 
-def test_a_file_outside_the_repository_counts_wherever_the_checkout_is(tofu, tmp_path_factory):
+def test_hash_covers_a_file_outside_the_repo_from_any_checkout(tofu, tmp_path_factory):
     key = tmp_path_factory.mktemp("home") / "id.pub"
     root = tmp_path_factory.mktemp("another") / "deeper/checkout"
     root.mkdir(parents=True)
@@ -145,7 +145,7 @@ def test_a_file_outside_the_repository_counts_wherever_the_checkout_is(tofu, tmp
     assert "the untracked file id.pub." in elsewhere.deploy(lambda _row: Approved(approved)).notes[-2]
 
 
-def test_moved_names_an_untracked_file_beside_the_stacks_directory(tofu, monkeypatch):
+def test_moved_deploy_names_an_untracked_file_outside_the_stack_directory(tofu, monkeypatch):
     monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.list_tracked_files", lambda *_: set())
     write(tofu, {"main.tf": unknown_argument('filemd5("../build/app.zip")'), "../build/app.zip": "built"})
 

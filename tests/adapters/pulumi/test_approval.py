@@ -61,13 +61,13 @@ MOVES = {
 }
 
 
-def test_what_the_preview_states(pulumi):
+def test_hash_changes_only_with_relevant_previewed_values(pulumi):
     for name, (first, second, moves) in MOVES.items():
         one, other = pulumi.row(*first), pulumi.row(*second)
         assert (lines(one.changes) == lines(other.changes), one.hash != other.hash) == (True, moves), name
 
 
-def test_a_name_that_is_made_up_is_no_value_to_show(pulumi):
+def test_generated_name_is_not_shown_as_a_value(pulumi):
     steps = replacement(
         "web", old=state("web", {"name": "web-1111111"}), inputs=named("web-2222222")[0]["new"]["inputs"]
     )
@@ -90,7 +90,7 @@ def test_a_name_is_random_if_a_second_preview_gives_another(pulumi):
     assert hash_of_two_previews(pulumi, first, None) != hash_of_two_previews(pulumi, third, None)
 
 
-def test_of_a_name_by_a_pattern_only_the_random_words_are_left_out(pulumi):
+def test_hash_omits_only_the_random_part_of_an_autonaming_pattern(pulumi):
     pulumi.answers["config"] = config(pulumi_autonaming='{"pattern":"${stack}-${name}-${alphanum(4)}"}')
 
     def hashed(suffix, word):
@@ -100,7 +100,7 @@ def test_of_a_name_by_a_pattern_only_the_random_words_are_left_out(pulumi):
     assert hashed("x7Qz", "dev") == hashed("k2Lm", "dev") != hashed("k2Lm", "eu")
 
 
-def test_the_config_counts_but_for_credentials_that_an_environment_makes(pulumi):
+def test_hash_covers_config_except_credentials_from_an_environment(pulumi):
     def hashed(**values):
         pulumi.answers["config"] = config(**{"app_password": "CANARY", "shelf_region": "eu"} | values)
         return pulumi.row(create()).hash
@@ -147,7 +147,7 @@ PROJECT_COUNTS = {
 
 
 @pytest.mark.parametrize("case", PROJECT_COUNTS)
-def test_the_project_counts_if_the_preview_does_not_state_everything(pulumi, tmp_path, case):
+def test_hash_covers_project_files_if_the_preview_is_incomplete(pulumi, tmp_path, case):
     steps, changed, counts = PROJECT_COUNTS[case]
     pulumi.plan = plan_of(**changed)
     pulumi.answers["config <secrets>"] = plaintexts("CANARY")
@@ -179,7 +179,7 @@ def test_a_secret_is_sealed_by_its_value_and_not_by_its_ciphertext(pulumi):
     assert (unread.hash == unread_again.hash, "environment variables" in unread.notes[0]) == (True, True)
 
 
-def test_what_a_stack_reference_gave_counts_behind_an_unknown_value(pulumi):
+def test_hash_covers_stack_reference_outputs_if_a_value_is_unknown(pulumi):
     def row(plain, answer):
         values = {"inputs": {"name": "acme/net/dev"}, "outputs": {"outputs": {"cidr": plain, "key": MARKED}}}
         reference = {"urn": "urn:pulumi:dev::app::pulumi:pulumi:StackReference::net", "custom": True, **values}
@@ -212,7 +212,7 @@ def test_the_row_of_a_yaml_program_names_only_the_limits_that_it_has(pulumi, tmp
 
 
 @pytest.mark.parametrize("value", [{SIGNATURE: HASHLESS[SIGNATURE], "path": "site"}, "./site", "sh site/run.sh -x"])
-def test_a_file_that_an_input_names_counts(pulumi, tmp_path, value):
+def test_hash_covers_a_file_named_by_an_input(pulumi, tmp_path, value):
     (tmp_path / "app/site").mkdir()
 
     def hashed(content):
@@ -223,7 +223,7 @@ def test_a_file_that_an_input_names_counts(pulumi, tmp_path, value):
 
 
 @pytest.mark.parametrize("name", ["__main__.py", "Pulumi.dev.yaml"])
-def test_a_file_that_is_edited_while_a_person_decides_stops_the_deploy(pulumi, tmp_path, name):
+def test_file_edited_during_the_prompt_stops_the_deploy(pulumi, tmp_path, name):
     pulumi.answers["preview"] = printed(create(text=UNKNOWN))
     (tmp_path / "app/__main__.py").write_text("approved")
 
@@ -236,13 +236,13 @@ def test_a_file_that_is_edited_while_a_person_decides_stops_the_deploy(pulumi, t
     assert (row.outcome, "up" in pulumi.asked) == ("moved", False)
 
 
-def test_the_place_of_the_checkout_does_not_count(tmp_path):
+def test_hash_ignores_the_checkout_path(tmp_path):
     roots = tmp_path / "a", tmp_path / "b"
 
     assert len({Pulumi.at(root).row(create(dir=f"{root}/app")).hash for root in roots}) == 1
 
 
-def test_the_key_is_a_providers_id_and_stays_out_of_the_log(pulumi):
+def test_seal_key_is_a_provider_id_and_is_masked(pulumi):
     first = pulumi.row(create())
     pulumi.answers["stack"] = export().replace(KEY, "another")
     other = pulumi.row()
@@ -254,7 +254,7 @@ def test_the_key_is_a_providers_id_and_stays_out_of_the_log(pulumi):
 
 
 @pytest.mark.parametrize(("third", "detail"), [("2", None), ("3", "random-render")])
-def test_a_program_that_states_something_else_each_time_is_named(pulumi, third, detail):
+def test_nondeterministic_program_is_reported(pulumi, third, detail):
     pulumi.stack = replace(pulumi.stack, options={"exactPlan": False})
     pulumi.answers["preview"] = [printed(create(text=text)) for text in ("1", "2", third)]
 

@@ -11,7 +11,7 @@ def footprint(key):
     return State.parse(json.dumps({"deployment": {"resources": resources}}).encode()).footprint
 
 
-def test_stacks_of_one_name_share_objects_only_in_one_state():
+def test_stacks_with_the_same_name_share_objects_only_in_the_same_state():
     keys = {"a": "CANARY", "copy": "CANARY", "elsewhere": "other", "new": "", "newer": ""}
     notes = build_sharing_notes({stack: footprint(key) for stack, key in keys.items()})
     assert notes.keys() == {"a", "copy"}

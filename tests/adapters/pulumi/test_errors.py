@@ -40,7 +40,7 @@ WORDED = [
 ]
 
 
-def test_a_printed_error_has_its_own_reason(pulumi):
+def test_each_captured_error_has_its_reason(pulumi):
     assert {file.name.partition(".")[0] for file in PRINTED.iterdir()} == set(EXPECTED)
     for case, (detail, words) in EXPECTED.items():
         streams = {file.suffix: file.read_bytes() for file in PRINTED.glob(f"{case}.*")}
@@ -52,14 +52,14 @@ def test_a_printed_error_has_its_own_reason(pulumi):
         assert (reason.detail, words in reason.text, reason.exit_code) == (detail, True, 1), case
 
 
-def test_no_reason_quotes_what_was_said(pulumi):
+def test_reason_never_quotes_the_output(pulumi):
     for outcome, detail in WORDED:
         pulumi.answers["preview"] = outcome
         reason = pulumi.row().reason
         assert (reason.detail, "CANARY" in repr(reason)) == (detail, False), outcome.stdout or outcome.stderr
 
 
-def test_a_drift_check_that_a_provider_fails_names_the_way_to_fresh_credentials(pulumi):
+def test_provider_failure_in_a_drift_check_advises_refreshing_credentials(pulumi):
     pulumi.answers["refresh"] = failing(said("Preview failed: expired", about=urn("db")))
 
     reason = pulumi.row(said("", "debug"), drift=True).drift_reason

@@ -30,7 +30,7 @@ def test_stacks_get_an_entry_samples_are_ignored_and_nothing_is_said_of_kubernet
     assert "KUBECONFIG" not in str(steps)
 
 
-def test_manifests_in_a_project_may_be_the_programs(tmp_path):
+def test_manifests_inside_a_project_get_a_warning(tmp_path):
     lay_out(tmp_path, pulumi_project("infra", "dev") | {"infra/k8s/b.yaml": app("b")})
     assert begun(tmp_path) == {"infra": "pulumi", "infra/k8s": "kubectl"}
     assert "# Is inside infra, and pulumi may deploy it from there" in (tmp_path / "sluiceway.yaml").read_text()
@@ -44,7 +44,7 @@ def test_projects_without_stack_files_get_pulumis_login_and_no_kubeconfig(tmp_pa
     assert ("Pulumi.NAME.yaml" in repo.printed, "kubectl" in repo.comments) == (True, False)
 
 
-def test_manifests_apart_from_a_project_without_stack_files_are_a_stack(tmp_path):
+def test_manifests_outside_a_project_without_stack_files_are_a_stack(tmp_path):
     lay_out(tmp_path, pulumi_project("infra") | {"k8s/b.yaml": app("b")})
     assert begun(tmp_path) == {"k8s": "kubectl"}
 

@@ -41,7 +41,7 @@ def names(root, files):
     return {os.path.relpath(file, root) for file in files}
 
 
-def test_tracked_files_count_but_not_state_other_stacks_or_what_a_job_drops(tmp_path):
+def test_tracked_files_are_covered_except_state_other_stacks_and_job_output(tmp_path):
     tracked = {"app/bin/__main__.py", "app/lib/roles.py", "app/vendor/a.txt", "app/README.md"}
     program = ("app/bin/__main__.py", 'item("api")\npulumi.export("kubeconfig", "/bin/sh")\nx = f"{name}.json"')
 
@@ -78,7 +78,7 @@ NAMED = [
 
 @pytest.mark.parametrize(("runtime", "source", "code", "named"), NAMED)
 @pytest.mark.parametrize("git", [True, False])
-def test_a_file_that_the_code_names_counts_tracked_or_not(tmp_path, runtime, source, code, named, git):  # noqa: PLR0913, PLR0917
+def test_file_named_in_the_code_is_covered_even_if_untracked(tmp_path, runtime, source, code, named, git):  # noqa: PLR0913, PLR0917
     untracked = [named, "Lib/obj/Generated.cs"]
 
     counted = names(tmp_path, collect(tmp_path, runtime, [(f"app/{source}", code)], untracked, git=git).files)
@@ -95,7 +95,7 @@ def test_names_are_followed_through_files_outside_the_project(tmp_path):
     assert "data/role.txt" in names(tmp_path, collect(tmp_path, "nodejs", tracked, ["data/role.txt"]).files)
 
 
-def test_config_values_inputs_local_plugins_and_linked_directories_count(tmp_path):
+def test_config_values_inputs_local_plugins_and_linked_directories_are_covered(tmp_path):
     (tmp_path / "app").mkdir()
     (tmp_path / "app/linked").symlink_to("../elsewhere")
     runtime = "yaml\nplugins: {providers: [{name: own, path: ../plugin}]}"
@@ -106,7 +106,7 @@ def test_config_values_inputs_local_plugins_and_linked_directories_count(tmp_pat
     assert names(tmp_path, result.files) == {"app/linked", "app/role", *tracked[:3]}
 
 
-def test_what_only_a_provider_a_test_or_a_write_names_does_not_count(tmp_path):
+def test_file_named_only_by_a_provider_a_test_or_a_write_is_not_covered(tmp_path):
     provider = "{type: 'pulumi:providers:kubernetes', properties: {kubeconfig: {fn::readFile: ./kubeconfig}}}"
     tracked = [("app/jest.config.js", 'out: "./report.json"'), ("app/a.js", 'open("report.json", "w")')]
 
@@ -115,7 +115,7 @@ def test_what_only_a_provider_a_test_or_a_write_names_does_not_count(tmp_path):
     assert names(tmp_path, result.files) == {"app/jest.config.js", "app/a.js"}
 
 
-def test_without_git_the_sources_and_manifests_count(tmp_path):
+def test_without_git_sources_and_manifests_are_covered(tmp_path):
     files = {"app/__main__.py", "app/build/a.py", "app/vendor/b.py", "app/requirements.txt"}
 
     result = collect(tmp_path, "python", [*files, "app/README.md"], git=False)

@@ -36,7 +36,7 @@ def test_a_name_that_pulumi_refuses_is_no_stack(tmp_path, name):
     assert (file, "1 to 100 letters" in problem) == (f"Pulumi.{name}.yaml", True)
 
 
-def test_the_first_project_file_decides_the_ending(tmp_path):
+def test_first_project_file_decides_the_extension(tmp_path):
     lay_out(tmp_path, pulumi_project(".", "dev", "prod") | {"Pulumi.json": '{"name": "a"}', "Pulumi.dev.json": "{}"})
     said = "is not read by Pulumi, which uses the extension of Pulumi.json and reads"
     assert seen(tmp_path) == [
@@ -56,7 +56,7 @@ def test_the_first_project_file_decides_the_ending(tmp_path):
         "x: &x {stackConfigDir: cfg}\n<<: *x",
     ],
 )
-def test_stack_files_are_looked_for_where_the_project_says(tmp_path, more):
+def test_stack_files_are_read_from_stack_config_dir(tmp_path, more):
     lay_out(tmp_path, pulumi_project(".", "beside", more=more) | {"cfg/Pulumi.dev.yaml": ""})
     assert (seen(tmp_path), told(tmp_path)) == (["dev"], [])
 
@@ -81,7 +81,7 @@ def test_nothing_outside_of_the_checkout_is_a_stack(tmp_path):
         ("Pulumi.json", b'\xef\xbb\xbf{\r\n\t"name": "a", "runtime": "go"}'),
     ],
 )
-def test_a_project_file_is_read_however_it_was_saved(tmp_path, file, content):
+def test_project_file_is_read_in_any_encoding(tmp_path, file, content):
     lay_out(tmp_path, {file: content})
     project = project_file.read_project(tmp_path)
     assert (project.error, project.runtime) == (None, "go")
@@ -107,7 +107,7 @@ def test_a_broken_project_file_is_named_and_never_quoted(tmp_path, file, content
     assert (named, at, said[: len(problem)], "CANARY" in said) == (f"Pulumi.{file}", line, problem, False)
 
 
-def test_a_stack_that_the_project_lacks_is_told_with_those_it_has(tmp_path):
+def test_unknown_stack_name_lists_the_existing_stacks(tmp_path):
     assert told(tmp_path) == [(None, 0, ". has no Pulumi.yaml: name the directory of a project")]
     lay_out(tmp_path, pulumi_project(".", "dev", "prod"))
     assert [told(tmp_path, name)[0][2] for name in (None, "qa")] == [
@@ -116,7 +116,7 @@ def test_a_stack_that_the_project_lacks_is_told_with_those_it_has(tmp_path):
     ]
 
 
-def test_what_the_project_file_names_elsewhere_is_read(tmp_path):
+def test_external_paths_in_the_project_file_are_inputs(tmp_path):
     more = """\
 main: ../src/main.py
 stackConfigDir: ../config
@@ -133,7 +133,7 @@ packages: {aws: aws@7.0.0, own: ../own, other: {source: ../other}}
     assert {"src/**", "provider/**", "own/**"} <= set(globs)
 
 
-def test_a_source_that_is_a_broken_link_names_nothing(tmp_path):
+def test_broken_link_among_the_sources_is_skipped(tmp_path):
     lay_out(tmp_path, pulumi_project("infra") | {"infra/main.py": "open('../data.txt')", "data.txt": ""})
     (tmp_path / "infra/gone.py").symlink_to("nowhere")
     assert external_paths.find_external_globs(Stack("id", "infra", "pulumi", name="dev"), tmp_path)[0] == "data.txt"
@@ -146,7 +146,7 @@ def project_texts(random):
 
 
 @pytest.mark.parametrize("count", [60, pytest.param(3000, marks=pytest.mark.slow)])
-def test_no_project_file_raises(tmp_path, count):
+def test_arbitrary_project_files_do_not_raise(tmp_path, count):
     root = tmp_path / "a" / "b"  # else `main: ../..` reads the files of all other tests
     for seed in range(count):
         holds(root, project_texts(Random(seed)))  # noqa: S311 - no secret

@@ -30,7 +30,7 @@ def written(dice, value):
 
 
 @for_all(dice_itself, examples=200)
-def test_two_yaml_files_have_one_digest_exactly_if_they_say_the_same(dice):
+def test_yaml_digests_are_equal_only_for_equal_content(dice):
     first = tree(dice)
     second = first if dice.random() < 0.3 else tree(dice)
     say_the_same = yaml.safe_dump(first) == yaml.safe_dump(second)
@@ -53,7 +53,7 @@ def test_two_yaml_files_have_one_digest_exactly_if_they_say_the_same(dice):
         ("[" * 999 + "a" + "]" * 999, "[" * 999 + "b" + "]" * 999),
     ]
 )
-def test_a_difference_that_a_parser_could_lose_counts(first, second):
+def test_digest_keeps_differences_that_a_parser_could_lose(first, second):
     assert digest_yaml(first.encode()) != digest_yaml(second.encode())
 
 

@@ -87,13 +87,13 @@ def test_the_steps_of_a_resource_are_one_change(steps, expected):
     assert lines(changes(*steps)) == expected
 
 
-def test_a_mark_that_only_the_refresh_dropped_is_no_change():
+def test_secret_mark_dropped_only_by_the_refresh_is_not_a_change():
     marked, plain = state(inputs={"text": MARKED}), state(inputs={"text": "CANARY"})
 
     assert changes(step("refresh", marked, plain), step("same", plain, marked)) == []
 
 
-def test_an_output_that_becomes_secret_is_told_from_the_state_before_the_step():
+def test_output_that_becomes_secret_is_detected_from_the_prior_state():
     plain, marked = state(outputs={"length": 1}), state(outputs={"length": MARKED})
     begins = {"resourcePreEvent": {"metadata": step("same", plain, plain)}}
     ends = {"resOutputsEvent": {"metadata": step("same", marked, marked)}}
@@ -101,7 +101,7 @@ def test_an_output_that_becomes_secret_is_told_from_the_state_before_the_step():
     assert lines(changes(begins, ends)) == {"db": ("update", "length")}
 
 
-def test_keys_force_a_replacement_where_the_provider_gives_no_kinds():
+def test_replace_keys_come_from_the_step_without_a_detailed_diff():
     sides = state(), state()
     made = step("create-replacement", *sides, diffs=["shelf", "text"], keys=["shelf"])
 
@@ -123,7 +123,7 @@ def test_keys_force_a_replacement_where_the_provider_gives_no_kinds():
         ('labels["of-CANARY-config"]', {"labels": {"of-CANARY-config": 1}}, "labels"),
     ]
 )
-def test_a_path_is_the_providers_and_ends_at_a_secret(written, tree, expected):
+def test_path_comes_from_the_provider_and_ends_at_a_secret(written, tree, expected):
     for sides in ((tree, {}), ({}, tree)):
         assert changes(update(*sides, written))[0].changed_keys == (expected,)
 
@@ -145,7 +145,7 @@ def test_a_value_is_shown_only_if_it_is_known_and_no_copy_of_a_secret():
 
 
 @for_all(dice_itself)
-def test_nothing_below_a_mark_is_on_a_row(dice):
+def test_nothing_below_a_secret_mark_is_shown(dice):
     path = tuple(dice.choice([0, "a", "b.c", 'd"e', "f[0]", *HOSTILE[:8]]) for _ in range(dice.randint(0, 3)))
     plain, marked = {"CANARY-key": "CANARY"}, MARKED
     for key in reversed(("top", *path)):
@@ -180,14 +180,14 @@ GOOD = printed(create())
         (printed(step("delete", {"urn": ROOT})), "does not know: delete"),
     ]
 )
-def test_what_is_not_a_whole_preview_is_never_in_sync(text, expected):
+def test_incomplete_preview_is_refused(text, expected):
     with pytest.raises(UnreadableOutput) as caught:
         read(text)
     assert (expected in caught.value.reason.text, "CANARY" in caught.value.reason.text) == (True, False)
 
 
 @for_all(dice_itself, examples=60)
-def test_an_event_with_anything_in_any_place_is_read_or_refused(dice):
+def test_arbitrarily_malformed_event_is_parsed_or_refused(dice):
     events = [
         json.loads(it) for it in printed(*replacement(), update({"a": MARKED}, {"a": [1]}, name="b")).splitlines()
     ]
@@ -208,7 +208,7 @@ def test_text_before_the_first_event_goes_to_the_job_log(pulumi):
     assert (pulumi.row().state, pulumi.log) == ("pending", ["Installing policy pack"])
 
 
-def test_steps_that_did_not_end_are_on_a_row_that_is_in_sync(pulumi):
+def test_pending_operations_are_noted_on_a_row_in_sync(pulumi):
     pending = [{"type": kind, "resource": {"urn": urn(kind)}} for kind in ("creating", "deleting")]
     pulumi.answers["stack"] = export(pending_operations=pending)
 

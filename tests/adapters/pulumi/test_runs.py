@@ -62,7 +62,7 @@ def test_the_version_is_asked_once_in_a_job(pulumi):
     ("answer", "kind"),
     [("v3.228.9\n", "tool-too-old"), ("CANARY", "unreadable-output"), (Outcome("not-started"), "tool-missing")],
 )
-def test_a_pulumi_that_is_unfit_has_no_row(pulumi, answer, kind):
+def test_unsupported_pulumi_fails_the_preview(pulumi, answer, kind):
     pulumi.answers["version"] = answer
 
     row = pulumi.row(DB)
@@ -77,7 +77,7 @@ def test_a_config_or_a_state_that_cant_be_read_fails_the_preview(pulumi, command
     assert pulumi.row(DB).reason.kind == "unreadable-output"
 
 
-def test_a_repair_shows_what_it_does_besides_putting_drift_back(pulumi):
+def test_repair_shows_changes_beyond_reverting_drift(pulumi):
     waiting, read = state("old", delete=True), state("read", external=True)
     pulumi.answers["refresh"] = printed(step("delete", state()), APP, step("delete", waiting), step("delete", read))
     pulumi.answers["preview --refresh"] = pulumi.answers["up --refresh"] = printed(create(), APP, *replacement("user"))
@@ -93,7 +93,7 @@ def test_a_repair_shows_what_it_does_besides_putting_drift_back(pulumi):
     assert pulumi.deploy(row.hash, repair=True).outcome == "moved"
 
 
-def test_a_path_of_drift_ends_where_only_the_program_has_a_mark(pulumi):
+def test_drift_path_ends_at_a_secret_that_only_the_program_marks(pulumi):
     old, new = ({"labels": {"CANARY": value}} for value in "12")
     pulumi.answers["refresh"] = printed(update(old, new, "labels.CANARY"))
     pulumi.answers["preview --refresh"] = printed(update(new, {"labels": MARKED}, "labels.CANARY"))
@@ -104,13 +104,13 @@ def test_a_path_of_drift_ends_where_only_the_program_has_a_mark(pulumi):
 
 
 @pytest.mark.parametrize(("op", "kind"), [("refresh", "unreadable-output"), ("create", "unknown-step")])
-def test_a_refresh_that_does_not_say_what_it_found_is_not_clean(pulumi, op, kind):
+def test_refresh_without_a_result_fails_the_drift_check(pulumi, op, kind):
     pulumi.answers["refresh"] = printed(step(op, state(), state()))
 
     assert pulumi.row(DB, drift=True).drift_reason.kind == kind
 
 
-def test_an_object_that_was_made_anew_after_the_preview_is_not_deleted(pulumi):
+def test_object_recreated_after_the_preview_is_not_deleted(pulumi):
     pulumi.answers["stack"] = [export(state()), export(state(id="db-2"))]
 
     row = deployed(pulumi, [step("delete", state())], "")
@@ -118,7 +118,7 @@ def test_an_object_that_was_made_anew_after_the_preview_is_not_deleted(pulumi):
     assert (row.outcome, row.reason.detail, "up" in pulumi.asked) == ("moved", "set-changed", False)
 
 
-def test_a_rename_that_the_plan_would_stop_half_way_is_refused_before(pulumi):
+def test_rename_that_would_violate_the_plan_is_refused_before_the_deploy(pulumi):
     steps = replacement("new", old=state("old"), delete_first=True)
 
     assert (deployed(pulumi, steps, printed(*steps)).outcome, "up" in pulumi.asked) == ("refused", False)
@@ -129,7 +129,7 @@ def test_a_rename_that_the_plan_would_stop_half_way_is_refused_before(pulumi):
     assert "more or less" in str(row.notes)
 
 
-def test_a_resource_that_is_exported_as_a_whole_is_left_open_in_the_plan(pulumi):
+def test_exported_resource_is_unknown_in_the_plan(pulumi):
     planned = {"whole": {"id": "x", EXPORTED_RESOURCE_KEY: True}, "number": 1.5}
     pulumi.plan = {"resourcePlans": {ROOT: {"goal": {"outputDiff": {"adds": planned}}}}}
 
@@ -138,7 +138,7 @@ def test_a_resource_that_is_exported_as_a_whole_is_left_open_in_the_plan(pulumi)
 
 
 @pytest.mark.parametrize("main", ["bin", "./"])
-def test_an_asset_that_pulumi_cant_find_from_the_project_is_left_open_in_the_plan(pulumi, tmp_path, main):
+def test_asset_that_pulumi_cannot_find_is_unknown_in_the_plan(pulumi, tmp_path, main):
     (tmp_path / "app/bin").mkdir()
     (tmp_path / "app/Pulumi.yaml").write_text(f"name: app\nruntime: python\nmain: {main}")
     inputs = {"box": {SIGNATURE: "c44067f5952c0a294b673a41bacd8c17", "path": "a.txt"}, "text": "1"}
@@ -180,7 +180,7 @@ def test_a_deploy_that_pulumi_stops_says_what_was_done(pulumi, planned, events, 
     assert words in f"{row.reason and row.reason.text} {row.notes}"
 
 
-def test_of_a_violated_plan_the_log_gets_the_names_alone(pulumi):
+def test_plan_violation_logs_only_names(pulumi):
     deployed(pulumi, [APP], failing(said("CANARY, as the program echoes it", "info#err"), VIOLATED))
 
     assert pulumi.log == [f"error: {urn('app')} violates the plan: properties changed: text"]
@@ -209,7 +209,7 @@ def test_diagnostics_are_relayed_without_any_secret_that_can_be_known(pulumi):
 
 
 @pytest.mark.parametrize("command", ["config", "stack --show-secrets"])
-def test_they_are_left_out_where_the_secrets_cant_be_read(pulumi, command):
+def test_diagnostics_are_withheld_if_secrets_cannot_be_read(pulumi, command):
     pulumi.answers[command] = failing(stderr="error: no key")
 
     pulumi.row(SECRET_DB, QUOTES)
@@ -217,13 +217,13 @@ def test_they_are_left_out_where_the_secrets_cant_be_read(pulumi, command):
     assert (MESSAGES_WITHHELD in pulumi.log, "CANARY" in str(pulumi.log)) == (True, False)
 
 
-def test_so_is_the_diff(pulumi):
+def test_diff_is_withheld_if_secrets_cannot_be_read(pulumi):
     pulumi.answers |= {"preview": printed(SECRET_DB, DB), "stack --show-secrets": failing()}
 
     assert ("not shown" in pulumi.diff().reason.what, "preview --diff" in pulumi.asked) == (True, False)
 
 
-def test_what_the_diff_cuts_short_or_takes_apart_is_concealed_too(pulumi):
+def test_truncated_and_parsed_forms_of_secrets_are_masked_in_the_diff(pulumi):
     old = {
         "long": "x" + "é" * 99,
         "json": '{"key": ["CANARY-1"]}',

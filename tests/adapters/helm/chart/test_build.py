@@ -69,7 +69,7 @@ def run(helm: Helm, *stacks: Stack) -> dict[str, Failure]:
     return {stack: failure for stack, failure in made.items() if isinstance(failure, Failure)}
 
 
-def test_the_lowest_level_is_built_first_each_chart_once_and_in_path_order(helm: Helm) -> None:
+def test_charts_are_built_once_by_level_then_path(helm: Helm) -> None:
     chart(helm.root, "worker", "web", "\uffee")
     chart(helm.root, "web", "base", "😀")
     chart(helm.root, "\uffee", "leaf")
@@ -86,21 +86,21 @@ def test_a_chart_without_dependencies_is_not_built(helm: Helm) -> None:
     assert helm.built == []
 
 
-def test_a_chart_whose_dependencies_are_elsewhere_is_built(helm: Helm) -> None:
+def test_chart_with_remote_dependencies_is_built(helm: Helm) -> None:
     chart(helm.root, "web")
     (helm.root / "web/Chart.yaml").write_text("dependencies: [{name: x, repository: 'https://example.com'}]\n")
     assert run(helm, stack("web")) == {}
     assert helm.built == ["web"]
 
 
-def test_a_stack_with_a_chart_of_a_repository_needs_nothing(helm: Helm) -> None:
+def test_remote_chart_is_not_built(helm: Helm) -> None:
     chart(helm.root, "web", "base")
     chart(helm.root, "base")
     assert run(helm, stack("web", "bitnami/redis")) == {}
     assert helm.built == []
 
 
-def test_a_chart_elsewhere_is_built_where_it_is(helm: Helm) -> None:
+def test_chart_outside_stack_directory_is_built_once_at_its_real_path(helm: Helm) -> None:
     chart(helm.root, "charts/web", "base")
     chart(helm.root, "charts/base")
     (helm.root / "apps").mkdir()
@@ -109,7 +109,7 @@ def test_a_chart_elsewhere_is_built_where_it_is(helm: Helm) -> None:
     assert helm.built == ["charts/web"]
 
 
-def test_a_failed_build_is_the_failure_of_exactly_the_stacks_that_need_it(helm: Helm) -> None:
+def test_failed_build_fails_only_stacks_that_need_the_chart(helm: Helm) -> None:
     chart(helm.root, "top", "middle")
     chart(helm.root, "middle", "bottom", "fine")
     chart(helm.root, "bottom", "leaf")
@@ -125,7 +125,7 @@ def test_a_failed_build_is_the_failure_of_exactly_the_stacks_that_need_it(helm: 
     assert reason.text == "helm dependency build in bottom exited with code 1. See its error in the job log."
 
 
-def test_of_two_failed_builds_a_stack_tells_of_the_first(helm: Helm) -> None:
+def test_stack_reports_first_of_two_failed_builds(helm: Helm) -> None:
     chart(helm.root, "top", "high", "low")
     chart(helm.root, "high", "leaf", "mid")
     chart(helm.root, "mid", "leaf")
@@ -136,7 +136,7 @@ def test_of_two_failed_builds_a_stack_tells_of_the_first(helm: Helm) -> None:
     assert helm.built == ["low", "mid", "high"]
 
 
-def test_why_helm_could_not_build(helm: Helm) -> None:
+def test_build_failure_names_its_cause(helm: Helm) -> None:
     chart(helm.root, "web", "base")
     helm.ends["web"] = Outcome("exited", 1, stderr=TEXTS["dependency-build.version-4.3.0"])
     reason = run(helm, stack("web"))["web"].reason
@@ -144,13 +144,13 @@ def test_why_helm_could_not_build(helm: Helm) -> None:
     assert reason.what.startswith("helm dependency build in web exited with code 1: there is no base of the version")
 
 
-def test_what_a_tool_only_quotes_is_no_cause(helm: Helm) -> None:
+def test_quoted_error_is_not_taken_as_the_cause(helm: Helm) -> None:
     chart(helm.root, "web", "base")
     helm.ends["web"] = Outcome("exited", 1, stderr="Error: x: Error: no repository definition for y\n")
     assert run(helm, stack("web"))["web"].reason.what == "helm dependency build in web exited with code 1"
 
 
-def test_a_build_that_was_ended_by_a_signal(helm: Helm) -> None:
+def test_killed_build_names_the_signal(helm: Helm) -> None:
     chart(helm.root, "web", "base")
     helm.ends["web"] = Outcome("exited", -9)
     assert run(helm, stack("web"))["web"].reason.what == "helm dependency build in web exited by signal 9"
@@ -165,13 +165,13 @@ def test_a_build_that_was_ended_by_a_signal(helm: Helm) -> None:
         (Outcome("interrupted", -2), "tool-error"),
     ],
 )
-def test_a_build_that_did_not_come_to_its_end(helm: Helm, outcome: Outcome, kind: str) -> None:
+def test_unfinished_build_keeps_its_failure_kind(helm: Helm, outcome: Outcome, kind: str) -> None:
     chart(helm.root, "web", "base")
     helm.ends["web"] = outcome
     assert run(helm, stack("web"))["web"].reason.kind == kind
 
 
-def test_charts_in_a_circle_are_each_built_once(helm: Helm) -> None:
+def test_charts_in_a_cycle_are_each_built_once(helm: Helm) -> None:
     chart(helm.root, "a", "b")
     chart(helm.root, "b", "a")
     assert run(helm, stack("a")) == {}
@@ -190,13 +190,13 @@ def test_a_chart_whose_dependency_is_broken_is_left_to_helm(helm: Helm) -> None:
     assert helm.built == ["web"]
 
 
-def test_a_path_that_is_unfit_for_a_line_is_not_written(helm: Helm) -> None:
+def test_unprintable_chart_path_is_not_shown(helm: Helm) -> None:
     chart(helm.root, "a\nb", "base")
     helm.ends["a\nb"] = Outcome("exited", 1)
     assert run(helm, stack("a\nb"))["a\nb"].reason.what == "helm dependency build in a chart exited with code 1"
 
 
-def test_a_chart_is_built_in_a_copy_from_the_copies_of_those_below(helm: Helm) -> None:
+def test_chart_is_built_in_a_copy_from_copies_of_its_dependencies(helm: Helm) -> None:
     chart(helm.root, "top", "middle")
     chart(helm.root, "middle", "leaf")
     chart(helm.root, "leaf")
@@ -213,7 +213,7 @@ def test_a_chart_is_built_in_a_copy_from_the_copies_of_those_below(helm: Helm) -
     assert read_files(top) == {name: before[name] for name in ("Chart.yaml", "charts/db-1.0.0.tgz")}
 
 
-def test_a_copy_that_cannot_be_made_fails_only_who_needs_it(helm: Helm) -> None:
+def test_failed_copy_fails_only_stacks_that_need_it(helm: Helm) -> None:
     chart(helm.root, "web", "base")
     chart(helm.root, "base")
     (failure,) = build_charts([stack("web"), stack("base")], helm.root, helm, helm.root / "gone").values()

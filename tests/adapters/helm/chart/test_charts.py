@@ -33,7 +33,7 @@ def paths(root: Path, path: str) -> dict[str, int]:
     return {chart.path: chart.level for chart in find_charts(root / path, root).values()}
 
 
-def test_a_chart_alone(root: Path) -> None:
+def test_chart_without_dependencies_is_found(root: Path) -> None:
     chart(root, "charts/web")
     assert find_charts(root / "charts/web", root) == {
         "charts/web": Chart("charts/web", "web", lists_dependencies=False)
@@ -46,7 +46,7 @@ def test_the_root_can_be_a_chart(root: Path) -> None:
     assert paths(root, ".") == {"web": 1, ".": 2}
 
 
-def test_a_level_is_one_more_than_the_highest_below(root: Path) -> None:
+def test_level_is_one_more_than_highest_dependency(root: Path) -> None:
     chart(root, "a", "file://../b", "file://../d")
     chart(root, "b", "file://../c")
     chart(root, "c", "file://../d")
@@ -58,7 +58,7 @@ def test_a_level_is_one_more_than_the_highest_below(root: Path) -> None:
     assert [found[path].lists_dependencies for path in "bcd"] == [True, True, False]
 
 
-def test_other_dependencies_are_listed_and_not_followed(root: Path) -> None:
+def test_non_local_dependencies_are_listed_but_not_followed(root: Path) -> None:
     chart(root, "web", "https://example.com/charts", "oci://example.com/charts", "@repo", "alias:repo", "")
     (found,) = find_charts(root / "web", root).values()
     assert found == Chart("web", "web", lists_dependencies=True)
@@ -86,7 +86,7 @@ def test_other_dependencies_are_listed_and_not_followed(root: Path) -> None:
         ("file://.", False),
     ],
 )
-def test_where_a_repository_leads(root: Path, repository: str, followed: bool) -> None:
+def test_file_repository_is_resolved_as_by_helm(root: Path, repository: str, followed: bool) -> None:
     chart(root, "web", repository)
     chart(root, "base")
     (root / "link").symlink_to("base")
@@ -94,13 +94,13 @@ def test_where_a_repository_leads(root: Path, repository: str, followed: bool) -
     assert paths(root, "web") == ({"base": 1, "web": 2} if followed else {"web": 1})
 
 
-def test_an_absolute_repository_is_one_of_this_machine(root: Path) -> None:
+def test_absolute_file_repository_is_followed(root: Path) -> None:
     chart(root, "web", f"file://{root}/base")
     chart(root, "base")
     assert paths(root, "web") == {"base": 1, "web": 2}
 
 
-def test_a_repository_is_made_plain_before_any_link_is_followed_as_by_helm(root: Path) -> None:
+def test_repository_path_is_normalised_before_links_are_followed(root: Path) -> None:
     chart(root, "deep/web", "file://../link/../base")
     chart(root, "deep/base")
     chart(root, "base")
@@ -109,14 +109,14 @@ def test_a_repository_is_made_plain_before_any_link_is_followed_as_by_helm(root:
     assert list(paths(root, "deep/web")) == ["deep/base", "deep/web"]
 
 
-def test_a_chart_reached_through_a_link_is_where_it_really_is(root: Path) -> None:
+def test_linked_chart_is_found_at_its_real_path(root: Path) -> None:
     chart(root, "deep/web", "file://../base")
     chart(root, "deep/base")
     (root / "web").symlink_to("deep/web")
     assert list(paths(root, "web")) == ["deep/base", "deep/web"]
 
 
-def test_a_repo_reached_through_a_link(root: Path) -> None:
+def test_repo_root_may_be_a_link(root: Path) -> None:
     chart(root, "web", "file://../base")
     chart(root, "base")
     (root.parent / "link").symlink_to(root)
@@ -150,14 +150,14 @@ def test_a_dependency_that_cannot_be_read_is_left_to_helm(root: Path, content: b
     assert isinstance(read_metadata(root / "base", root), UnreadableFile)
 
 
-def test_what_is_no_regular_file_is_not_waited_for(root: Path) -> None:
+def test_named_pipe_is_skipped_without_blocking(root: Path) -> None:
     chart(root, "web", "file://../base")
     (root / "base").mkdir()
     os.mkfifo(root / "base/Chart.yaml")
     assert list(paths(root, "web")) == ["web"]
 
 
-def test_a_circle_is_not_closed(root: Path) -> None:
+def test_dependency_cycle_is_cut(root: Path) -> None:
     chart(root, "a", "file://../b")
     chart(root, "b", "file://../c")
     chart(root, "c", "file://../a", "file://../b", "file://../c", "file://../d")
@@ -166,7 +166,7 @@ def test_a_circle_is_not_closed(root: Path) -> None:
     assert paths(root, "c") == {"b": 1, "a": 2, "d": 1, "c": 3}
 
 
-def test_a_chart_that_many_need_is_read_once(root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_shared_dependency_is_read_once(root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     asked: list[str] = []
     for at in range(30):
         chart(root, f"c{at}", f"file://../c{at + 1}", f"file://./../c{at + 1}", f"file://../c{min(at + 2, 30)}")
@@ -204,7 +204,7 @@ def test_a_chart_in_the_charts_directory_is_used_as_it_is(root: Path) -> None:
         ("a: [\n", ["base", "web"]),
     ],
 )
-def test_requirements_count_instead_of_the_chart_s_own_list_as_for_helm(
+def test_requirements_file_overrides_dependencies_in_chart_yaml(
     root: Path, version: str, older: str, followed: list[str]
 ) -> None:
     chart(root, "web", "file://../base", version=version)
@@ -227,13 +227,13 @@ def test_requirements_count_instead_of_the_chart_s_own_list_as_for_helm(
         ("Dependencies: [{Repository: 'file://../base'}]\n", True),
     ],
 )
-def test_what_a_list_of_dependencies_is(root: Path, content: str, lists: bool) -> None:
+def test_chart_reports_whether_it_lists_dependencies(root: Path, content: str, lists: bool) -> None:
     (root / "web").mkdir()
     (root / "web/Chart.yaml").write_text(content)
     assert find_charts(root / "web", root)["web"].lists_dependencies is lists
 
 
-def test_keys_are_found_in_any_case_as_by_go(root: Path) -> None:
+def test_metadata_keys_are_case_insensitive(root: Path) -> None:
     (root / "web").mkdir()
     (root / "web/Chart.yaml").write_text("NAME: shop\nDependencies: [{Repository: 'file://../base'}]\n")
     chart(root, "base")
@@ -242,7 +242,7 @@ def test_keys_are_found_in_any_case_as_by_go(root: Path) -> None:
     assert found["web"].name == "shop"
 
 
-def test_where_there_is_no_chart_there_is_no_tree(root: Path) -> None:
+def test_directory_without_chart_yields_no_charts(root: Path) -> None:
     (root / "web").mkdir()
     assert find_charts(root / "web", root) == {}
     assert find_charts(root / "gone", root) == {}

@@ -27,7 +27,7 @@ def told(root: Path, **options: Any) -> list[str]:
     ]
 
 
-def test_nothing_is_wrong_with_a_chart_and_its_values_files(root: Path) -> None:
+def test_valid_chart_and_values_files_have_no_problems(root: Path) -> None:
     (root / "web/values.yaml").write_text("a: 1\n")
     (root / "common.yaml").write_text("a: 1\n")
     assert told(root, chart="./", valuesFiles=["values.yaml", "../common.yaml", "./../web/values.yaml"]) == []
@@ -35,7 +35,7 @@ def test_nothing_is_wrong_with_a_chart_and_its_values_files(root: Path) -> None:
     assert told(root, chart=".") == []
 
 
-def test_options_that_are_wrong_themselves_are_missing(root: Path) -> None:
+def test_missing_chart_option_is_skipped(root: Path) -> None:
     assert told(root) == []
     assert told(root, valuesFiles=["gone.yaml"]) == [
         ":0 options.valuesFiles[0]: there is no such file: fix the path, or create the file"
@@ -62,7 +62,7 @@ def test_options_that_are_wrong_themselves_are_missing(root: Path) -> None:
         ("./pipe", "Chart.yaml is not a regular file: replace it with one"),
     ],
 )
-def test_what_is_no_chart_of_this_repo(root: Path, chart: str, expected: str) -> None:
+def test_path_that_is_not_a_chart_in_the_repo_is_reported(root: Path, chart: str, expected: str) -> None:
     web = root / "web"
     for name in ("empty", "dangling", "foreign", "directory/Chart.yaml", "pipe"):
         (web / name).mkdir(parents=True)
@@ -76,7 +76,7 @@ def test_what_is_no_chart_of_this_repo(root: Path, chart: str, expected: str) ->
     assert told(root, chart=chart) == [f":0 options.chart: {expected}"]
 
 
-def test_a_chart_of_another_name_in_another_case_is_none(root: Path) -> None:
+def test_chart_yml_is_not_accepted_for_chart_yaml(root: Path) -> None:
     (root / "web/other").mkdir()
     (root / "web/other/Chart.yml").touch()
     assert told(root, chart="./other") == [":0 options.chart: has no Chart.yaml: name the directory of a chart"]
@@ -109,7 +109,7 @@ def test_a_chart_of_another_name_in_another_case_is_none(root: Path) -> None:
         (b"\xff\xfea\x00", 1, "is not UTF-8 text: save it as UTF-8"),
     ],
 )
-def test_a_file_that_is_not_what_helm_reads(root: Path, content: bytes, line: int, expected: str) -> None:
+def test_invalid_file_content_is_reported_with_its_line(root: Path, content: bytes, line: int, expected: str) -> None:
     (root / "web/Chart.yaml").write_bytes(content)
     assert told(root, chart="./") == [f"web/Chart.yaml:{line} options.chart: {expected}"]
     (root / "values").mkdir()
@@ -124,12 +124,12 @@ def test_a_file_that_is_not_what_helm_reads(root: Path, content: bytes, line: in
     "content",
     [b"", b"# nothing\n", b"---\n", b"null\n", b"~", b"a: 1\r\n", b"\xef\xbb\xbfa: 1\n", b'{"a": 1}', b"a: 1\na: 2\n"],
 )
-def test_a_values_file_may_say_nothing(root: Path, content: bytes) -> None:
+def test_empty_values_file_is_accepted(root: Path, content: bytes) -> None:
     (root / "web/values.yaml").write_bytes(content)
     assert told(root, valuesFiles=["values.yaml"]) == []
 
 
-def test_a_second_document_is_helm_s_own_affair(root: Path) -> None:
+def test_second_values_document_is_not_checked(root: Path) -> None:
     (root / "web/values.yaml").write_text("a: 1\n---\nb: [\n")  # Helm 3 never reads it, Helm 4 refuses it
     assert told(root, valuesFiles=["values.yaml"]) == []
 
@@ -149,7 +149,7 @@ def test_a_second_document_is_helm_s_own_affair(root: Path) -> None:
         ("../../outside/gone.yaml", "is outside the repo: use a path inside it"),
     ],
 )
-def test_what_is_no_values_file_of_this_repo(root: Path, file: str, expected: str) -> None:
+def test_path_that_is_not_a_values_file_in_the_repo_is_reported(root: Path, file: str, expected: str) -> None:
     web = root / "web"
     os.mkfifo(web / "pipe")
     (web / "nowhere.yaml").symlink_to("gone.yaml")
@@ -159,7 +159,7 @@ def test_what_is_no_values_file_of_this_repo(root: Path, file: str, expected: st
     assert told(root, valuesFiles=["values.yaml", file]) == [f":0 options.valuesFiles[1]: {expected}"]
 
 
-def test_a_link_inside_the_repo_is_a_file(root: Path) -> None:
+def test_linked_values_file_is_checked_at_its_target(root: Path) -> None:
     (root / "common.yaml").write_text("- a\n")
     (root / "web/values.yaml").symlink_to("../common.yaml")
     assert told(root, valuesFiles=["values.yaml"]) == [
@@ -167,7 +167,7 @@ def test_a_link_inside_the_repo_is_a_file(root: Path) -> None:
     ]
 
 
-def test_a_file_that_may_not_be_read(root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_permission_error_is_reported(root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def denied(*_: object) -> bytes:
         raise PermissionError(13, "Permission denied")
 
@@ -181,7 +181,7 @@ def test_a_file_that_may_not_be_read(root: Path, monkeypatch: pytest.MonkeyPatch
 
 
 @pytest.mark.parametrize("there", ["directory", "file"])
-def test_a_reference_that_stands_in_the_stack_s_directory_too(root: Path, there: str) -> None:
+def test_local_path_shadowing_a_remote_chart_is_reported(root: Path, there: str) -> None:
     (root / "web/charts").mkdir()
     (root / "web/charts/redis").mkdir() if there == "directory" else (root / "web/charts/redis").touch()
     (problem,) = told(root, chart="charts/redis", version="1.2.3")
@@ -192,7 +192,7 @@ def test_a_reference_that_stands_in_the_stack_s_directory_too(root: Path, there:
     assert told(root, chart="bitnami/redis", version="1.2.3") == []
 
 
-def test_a_reference_of_a_registry_may_be_a_path_too(root: Path) -> None:
+def test_local_path_shadowing_an_oci_chart_is_reported(root: Path) -> None:
     assert told(root, chart="oci://host/redis", version="1.2.3") == []
     (root / "web/oci:/host/redis").mkdir(parents=True)  # helm v3.18.0 and v4.3.0 take it for the chart
     assert len(told(root, chart="oci://host/redis", version="1.2.3")) == 1

@@ -59,7 +59,7 @@ def needs(root: Path, listed: str, lock: str, held: str) -> tuple[str, str] | Re
         ("1.0.0 file://../gone", "", "db-1.0.0"),
     ],
 )
-def test_a_chart_that_holds_all_needs_nothing(tmp_path: Path, listed: str, lock: str, held: str) -> None:
+def test_chart_with_all_subcharts_needs_no_build(tmp_path: Path, listed: str, lock: str, held: str) -> None:
     assert needs(tmp_path, listed, lock, held) == ("", "")
 
 
@@ -75,11 +75,11 @@ def test_a_chart_that_holds_all_needs_nothing(tmp_path: Path, listed: str, lock:
         (f"1.x {FAR}", f"1.1.0 {FAR}", "db-1.0.0.tgz db-1.2.0.tgz db-2.0.0", "1.1.0"),
     ],
 )
-def test_what_is_stale_is_replaced(tmp_path: Path, listed: str, lock: str, stale: str, missing: str) -> None:
+def test_stale_subchart_is_replaced(tmp_path: Path, listed: str, lock: str, stale: str, missing: str) -> None:
     assert needs(tmp_path, listed, lock, f"{stale} other-1.0.0.tgz") == (missing, stale)
 
 
-def test_of_two_that_fit_only_the_higher_one_is_rendered(tmp_path: Path) -> None:
+def test_lower_of_two_matching_versions_is_stale(tmp_path: Path) -> None:
     assert needs(tmp_path, "1.x", "", "db-1.9.0.tgz db-1.10.0.tgz") == ("", "db-1.9.0.tgz")
 
 
@@ -92,11 +92,11 @@ def test_of_two_that_fit_only_the_higher_one_is_rendered(tmp_path: Path) -> None
         (f"1.0.0 {FAR}/fork", f"1.0.0 {FAR}", dependencies._orphaned_package_reason("web", "db-1.0.0.tgz")),
     ],
 )
-def test_nothing_is_guessed(tmp_path: Path, listed: str, lock: str, reason: Reason) -> None:
+def test_inconsistent_dependencies_are_refused(tmp_path: Path, listed: str, lock: str, reason: Reason) -> None:
     assert needs(tmp_path, listed, lock, "db-1.0.0.tgz") == reason
 
 
-def test_a_package_counts_by_what_is_in_it_and_a_damaged_one_is_left_to_helm(tmp_path: Path) -> None:
+def test_package_is_identified_by_content_and_skipped_if_damaged(tmp_path: Path) -> None:
     hold(tmp_path, "db-1.0.0.tgz", "_off-1.0.0.tgz")
     package = (tmp_path / "charts/db-1.0.0.tgz").rename(tmp_path / "charts/a.tgz")
     assert read_subcharts(tmp_path) == [Subchart("a.tgz", "db", "1.0.0")]

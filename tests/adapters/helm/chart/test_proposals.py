@@ -14,7 +14,7 @@ def chart(root: Path, path: str, needs: str = "") -> None:
     (root / path / "Chart.yaml").write_text(f"apiVersion: v2\nname: {Path(path).name}\nversion: 1.0.0\n{listed}")
 
 
-def test_a_release_for_each_chart_that_stands_for_itself(tmp_path: Path) -> None:
+def test_only_standalone_charts_are_proposed(tmp_path: Path) -> None:
     chart(tmp_path, "charts/web", "../base")
     chart(tmp_path, "charts/base")
     chart(tmp_path, "charts/web/charts/held")
@@ -36,7 +36,7 @@ def test_a_release_for_each_chart_that_stands_for_itself(tmp_path: Path) -> None
 @pytest.mark.parametrize(
     "form", ["values-{}.yaml", "values.{}.yml", "{}-values.yaml", "values/{}.yaml", "envs/{}/values.yaml"]
 )
-def test_each_environment_is_a_release_in_a_namespace_of_its_own(tmp_path: Path, form: str) -> None:
+def test_each_environment_gets_its_own_release_and_namespace(tmp_path: Path, form: str) -> None:
     chart(tmp_path, "web")
     for name in (form.format("staging"), form.format("prod"), "values-ha.yaml", "values.yaml"):
         (tmp_path / "web" / name).parent.mkdir(parents=True, exist_ok=True)
@@ -48,7 +48,7 @@ def test_each_environment_is_a_release_in_a_namespace_of_its_own(tmp_path: Path,
     ]
 
 
-def test_a_chart_is_proposed_once_and_also_where_its_example_depends_on_it(tmp_path: Path) -> None:
+def test_chart_is_proposed_once_even_if_its_example_depends_on_it(tmp_path: Path) -> None:
     chart(tmp_path, "web")
     chart(tmp_path, "packaging/web")
     chart(tmp_path, "examples/shop", "../../web")
@@ -56,7 +56,7 @@ def test_a_chart_is_proposed_once_and_also_where_its_example_depends_on_it(tmp_p
     assert (left_out["web"], left_out["packaging/web"]) == ("", "the same chart name as web")
 
 
-def test_what_a_release_reads_elsewhere_is_claimed(tmp_path: Path) -> None:
+def test_input_globs_cover_chart_dependencies_and_values_files(tmp_path: Path) -> None:
     chart(tmp_path, "charts/web", "../base")
     chart(tmp_path, "charts/base")
     (tmp_path / "envs").mkdir()
@@ -70,13 +70,13 @@ def test_what_a_release_reads_elsewhere_is_claimed(tmp_path: Path) -> None:
     assert list_input_globs(Stack("envs", "envs", "helm", {"chart": "repo/name"}), tmp_path) == ()
 
 
-def test_a_chart_above_the_root_that_one_depends_on_is_claimed(tmp_path: Path) -> None:
+def test_input_globs_cover_dependency_above_the_root(tmp_path: Path) -> None:
     root = tmp_path / "project"
     chart(root, "web", "../../common/base")
     assert list_input_globs(Stack("web", "web", "helm", {"chart": "./"}), root) == ("../common/base/**", "web/**")
 
 
-def test_a_chart_below_vendor_counts_but_not_that_of_a_go_module(tmp_path: Path) -> None:
+def test_vendored_chart_is_proposed_unless_in_a_go_module(tmp_path: Path) -> None:
     chart(tmp_path, "vendor/redis")
     chart(tmp_path, "api/vendor/example.com/lib/chart")
     (tmp_path / "api/vendor/modules.txt").touch()
@@ -84,7 +84,7 @@ def test_a_chart_below_vendor_counts_but_not_that_of_a_go_module(tmp_path: Path)
 
 
 @pytest.mark.parametrize("form", ["envs/{}/values.yaml", "values/{}.yaml", "values-{}.yaml"])
-def test_values_outside_are_those_of_the_only_chart(tmp_path: Path, form: str) -> None:
+def test_outer_values_files_are_used_only_if_there_is_one_chart(tmp_path: Path, form: str) -> None:
     chart(tmp_path, "web")
     common, dev, prod, other = files = [form.format(name) for name in ("common", "dev", "prod", "redis-prod")]
     for file in files:

@@ -20,11 +20,11 @@ from tests.strategies import for_each
         ("1 || latest", "", "1.0.0"),
     ]
 )
-def test_what_a_range_allows(wanted: str, inside: str, outside: str) -> None:
+def test_range_allows_only_matching_versions(wanted: str, inside: str, outside: str) -> None:
     assert [it for it in f"{inside} {outside}".split() if allows(wanted, it)] == inside.split()
 
 
-def test_any_text_is_read_and_a_version_allows_itself() -> None:
+def test_arbitrary_text_is_handled_and_a_version_allows_itself() -> None:
     chance = random.Random(1)  # noqa: S311 - seeded
     for _ in range(1000):
         text = "".join(chance.choices("0011..-+xv ,|<=~^²", k=chance.randrange(9)))

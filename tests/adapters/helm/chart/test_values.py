@@ -36,7 +36,7 @@ def test_the_check_names_line_and_cause(tmp_path: Path, text: str, line: int, ca
 @pytest.mark.parametrize(
     ("file", "said"), [("v.yaml", "failed to parse v.yaml"), ("web/values.yaml", "cannot load values.yaml")]
 )
-def test_so_does_the_reason_where_only_helm_reads_it(tmp_path: Path, file: str, said: str) -> None:
+def test_helm_failure_names_line_and_cause_in_a_later_document(tmp_path: Path, file: str, said: str) -> None:
     workplace = world(tmp_path, {}, valuesFiles=["v.yaml"]).workplace
     (workplace.directory / file).write_text("a: 1\n---\nb:\n\tc: 1\n")
     reason = HelmClient.for_stack(workplace).explain_failure(
@@ -64,7 +64,7 @@ def chart(root: Path, name: str, *needs: str, content: str | None = None) -> Non
         write(root, f"charts/{name}/values.yaml", content)
 
 
-def test_the_values_files_the_chart_and_the_charts_it_needs(tmp_path: Path) -> None:
+def test_values_of_files_chart_and_dependencies_are_masked(tmp_path: Path) -> None:
     chart(tmp_path, "web", "base", content="password: of-the-chart\n")
     chart(tmp_path, "base", "deep", content="base: {token: [of-the-base, {a: of-a-list}]}\n")
     chart(tmp_path, "deep", content="a: of-the-deepest\n")
@@ -82,7 +82,7 @@ def test_the_values_files_the_chart_and_the_charts_it_needs(tmp_path: Path) -> N
     ]
 
 
-def test_a_chart_that_is_not_of_this_repo_has_only_the_values_files(tmp_path: Path) -> None:
+def test_remote_chart_masks_only_the_values_files(tmp_path: Path) -> None:
     chart(tmp_path, "web", content="password: of-the-chart\n")
     write(tmp_path, "apps/one.yaml", "a: of-a-file\n")
     write(tmp_path, "apps/values.yaml", "a: of-no-concern\n")
@@ -112,24 +112,24 @@ def test_a_chart_that_is_not_of_this_repo_has_only_the_values_files(tmp_path: Pa
         ("!!binary aGVsbG8=", ["hello"]),
     ],
 )
-def test_texts_and_long_numbers(tmp_path: Path, written: str, found: list[str]) -> None:
+def test_only_long_strings_and_numbers_are_masked(tmp_path: Path, written: str, found: list[str]) -> None:
     write(tmp_path, "apps/one.yaml", f"a: {written}\n")
     assert values(tmp_path, valuesFiles=["one.yaml"]) == found
 
 
 @pytest.mark.parametrize("name", ["web-eu", "shop", "../charts/web", "website"])
-def test_the_stack_s_own_names_are_no_secret_where_they_stand_alone(tmp_path: Path, name: str) -> None:
+def test_exact_names_of_the_stack_are_not_masked(tmp_path: Path, name: str) -> None:
     chart(tmp_path, "web", content=f"a: {name}\nb: {name}-more\n")
     write(tmp_path, "charts/web/Chart.yaml", "name: website\n")
     assert values(tmp_path) == [f"{name}-more"]
 
 
-def test_every_document_counts_as_helm_4_reads_them_all(tmp_path: Path) -> None:
+def test_values_of_every_document_are_masked(tmp_path: Path) -> None:
     write(tmp_path, "apps/one.yaml", "%YAML 1.1\n---\na: first\n--- # x\nb: [\n---\n- third\n--- {d: fourth}\n---")
     assert values(tmp_path, valuesFiles=["one.yaml"]) == ["first", "third", "fourth"]
 
 
-def test_what_cannot_be_read_holds_nothing(tmp_path: Path) -> None:
+def test_unreadable_values_files_are_skipped(tmp_path: Path) -> None:
     root = tmp_path / "repo"
     chart(root, "web", content="a: [\n")
     write(root, "apps/right.yaml", "a: right\n")
@@ -141,6 +141,6 @@ def test_what_cannot_be_read_holds_nothing(tmp_path: Path) -> None:
     assert values(root, valuesFiles=files) == ["right"]
 
 
-def test_a_chart_that_is_gone_holds_nothing(tmp_path: Path) -> None:
+def test_missing_chart_is_skipped(tmp_path: Path) -> None:
     write(tmp_path, "apps/one.yaml", "a: of-a-file\n")
     assert values(tmp_path, chart="./gone", valuesFiles=["one.yaml"]) == ["of-a-file"]

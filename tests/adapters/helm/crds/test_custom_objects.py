@@ -44,49 +44,49 @@ def told(kinds: CustomKinds) -> str:
     return f"refused: {reason.text}" if reason else "\n".join(kinds.notes())
 
 
-def test_only_a_first_install_makes_definitions_and_only_missing_ones(tmp_path: Path) -> None:
+def test_only_an_install_creates_crds_and_only_missing_ones(tmp_path: Path) -> None:
     kinds = deploy(tmp_path, [], [definition(kind="Own")], [NEW, definition(kind="Gadget"), definition(kind="Own")])
     assert [item.object.name for item in kinds.crds_to_create] == ["gadgets.example.com"]
     assert "does not change that: widgets.example.com (spec.colour)" in told(kinds)
     assert replace(kinds, event="upgrade").crds_to_create == []
 
 
-def test_a_served_kind_is_not_made_by_who_may_not_read_its_definition(tmp_path: Path) -> None:
+def test_unreadable_crd_is_not_created_if_its_kind_is_served(tmp_path: Path) -> None:
     kinds = replace(deploy(tmp_path, [], [], [NEW]), live=ClusterState())
     served = replace(kinds.chart_crds, cluster=Capabilities("v1.37.0", ("example.com/v2/Widget",)))
     assert (len(kinds.crds_to_create), replace(kinds, chart_crds=served).crds_to_create) == (1, [])
 
 
-def test_a_field_of_no_schema_fails_only_a_server_side_apply(tmp_path: Path) -> None:
+def test_unknown_field_fails_only_a_server_side_apply(tmp_path: Path) -> None:
     kinds = deploy(tmp_path, [], [custom("color")])
     assert told(kinds).startswith("refused: the cluster would refuse spec.color of Widget")
     assert told(replace(kinds, apply_method=ApplyMethod(False))).startswith("the cluster drops spec.color of Widget")
 
 
-def test_a_definition_of_the_templates_may_come_too_late(tmp_path: Path) -> None:
+def test_note_warns_that_a_templated_crd_may_be_updated_too_late(tmp_path: Path) -> None:
     assert told(deploy(tmp_path, [OLD], [NEW, custom("colour")])).endswith("deploy the definition first")
 
 
-def test_a_dropped_definition_takes_its_objects_along(tmp_path: Path) -> None:
+def test_note_warns_that_a_dropped_crd_deletes_its_objects(tmp_path: Path) -> None:
     assert "is deleted with every object of its kind" in told(deploy(tmp_path, [OLD, custom()], []))
 
 
 @pytest.mark.parametrize("rendered", [[], [custom()]])
-def test_but_none_that_the_row_lets_stay(tmp_path: Path, rendered: list[Tree]) -> None:
+def test_dropping_the_crd_of_a_kept_object_is_refused(tmp_path: Path, rendered: list[Tree]) -> None:
     assert told(deploy(tmp_path, [OLD, kept(custom())], rendered)).startswith("refused: the chart's templates drop")
 
 
-def test_the_live_definition_says_whether_it_is_kept(tmp_path: Path) -> None:
+def test_keep_policy_is_read_from_the_live_crd(tmp_path: Path) -> None:
     kinds = deploy(tmp_path, [kept(OLD), custom()], [custom()])
     assert told(kinds).startswith("refused: the chart's templates drop")
     assert told(replace(kinds, live=ClusterState({ObjectRef.of(LiveObject(OLD)): LiveObject(kept(OLD))}))) == ""
 
 
-def test_a_kind_that_nothing_brings(tmp_path: Path) -> None:
+def test_unserved_kind_without_a_crd_is_refused(tmp_path: Path) -> None:
     kinds = replace(deploy(tmp_path, [], [custom()], [definition(kind="Gadget")]), live=UNSERVED)
     assert told(kinds).startswith("refused: the cluster serves no kind Widget in example.com/v1. Correct")
 
 
-def test_a_hook_of_a_kind_that_no_upgrade_makes(tmp_path: Path) -> None:
+def test_upgrade_hook_of_unserved_kind_advises_applying_the_crds(tmp_path: Path) -> None:
     kinds = replace(deploy(tmp_path, [], [hook(custom())], [NEW]), live=UNSERVED, event="upgrade")
     assert "Apply them first: `(d=$(mktemp -d) && " in told(kinds)

@@ -24,6 +24,6 @@ CASES = {
 
 
 @for_each(zip(CASES.values()))
-def test_three_renders_make_one(sides: tuple[list[Tree], ...]) -> None:
+def test_offline_difference_is_merged_into_the_online_render(sides: tuple[list[Tree], ...]) -> None:
     asking, before, after, wanted = (manifest(*side) for side in sides)
     assert parse_manifests(merge_renders(asking, before, after), "shop") == parse_manifests(wanted, "shop")

@@ -28,7 +28,7 @@ I1225 03:54:19.933096    1365 warnings.go:110] "Warning: unknown field \"spec.zz
 """
 
 
-def test_each_field_is_named_once() -> None:
+def test_each_dropped_field_is_named_once() -> None:
     assert [note.rpartition(": ")[2] for note in dropped_field_notes(HELM_3 * 2)] == ["datta, spec.zz"]
     assert list(dropped_field_notes("")) == []
 
@@ -103,13 +103,13 @@ class Upgrade:
         (Upgrade((A,), (A,), "deployed superseded failed"), "back to revision 2"),
     ],
 )
-def test_helm_may_undo_a_deploy_only_where_that_loses_nothing(tmp_path: Path, upgrade: Upgrade, why_not: str) -> None:
+def test_rollback_is_enabled_only_if_it_loses_nothing(tmp_path: Path, upgrade: Upgrade, why_not: str) -> None:
     notes = "".join(upgrade.run(tmp_path).notes)
     assert (upgrade.flags, "not rolled back" in notes) == (("--wait", True) if why_not else (UNDO, False))
     assert why_not in notes
 
 
-def test_an_object_that_may_not_be_read_is_at_risk_and_not_called_gone() -> None:
+def test_unreadable_object_blocks_rollback_and_is_not_reported_deleted() -> None:
     named = ObjectRef("v1", "ConfigMap", "shop", "a")
     live = ClusterState(denied={named: unreadable("", "")})
     assert str(rollback.find_undo_risk(History(), (), items(A), live)).endswith(
@@ -135,14 +135,14 @@ def test_a_hook_that_the_deploy_replaces_anyway_does_not_stop_a_rollback() -> No
         ({"createNamespace": True}, (config("kube-root-ca.crt"),), UNDO),
     ],
 )
-def test_the_flags_of_the_options(tmp_path: Path, options: Any, there: tuple[Tree, ...], flags: str) -> None:
+def test_options_decide_the_upgrade_flags(tmp_path: Path, options: Any, there: tuple[Tree, ...], flags: str) -> None:
     upgrade = Upgrade(before=there)
     upgrade.run(tmp_path, **options)
     assert upgrade.flags == flags
 
 
 @pytest.mark.parametrize("now", ["", "uninstalled", "superseded deployed"])
-def test_a_release_that_somebody_worked_on_has_moved(tmp_path: Path, now: str) -> None:
+def test_release_changed_since_the_preview_is_reported_as_moved(tmp_path: Path, now: str) -> None:
     upgrade = Upgrade(states="deployed", states_before=revisions(now))
     result = upgrade.run(tmp_path)
     assert isinstance(result, Failure)
@@ -160,7 +160,9 @@ def test_a_release_that_somebody_worked_on_has_moved(tmp_path: Path, now: str) -
         ((A,), (marked(A, annotations={"deployment.kubernetes.io/revision": "3"}),), "no object ", []),
     ],
 )
-def test_what_a_failure_left(tmp_path: Path, before: Any, after: Any, note: str, verbs: list[str]) -> None:
+def test_failed_upgrade_reports_what_it_left(
+    tmp_path: Path, before: Any, after: Any, note: str, verbs: list[str]
+) -> None:
     upgrade = Upgrade((A,), (A,), "deployed", before, after, states_after=revisions("deployed failed"), ended=exited())
     result = upgrade.run(tmp_path)
     assert result.notes[0].startswith(note)
@@ -168,7 +170,7 @@ def test_what_a_failure_left(tmp_path: Path, before: Any, after: Any, note: str,
     assert list(result.done) == [f"{verb} ConfigMap/shop/a" for verb in verbs]
 
 
-def test_the_claims_of_a_stateful_set_are_among_what_stays(tmp_path: Path) -> None:
+def test_failed_upgrade_reports_claims_of_a_stateful_set(tmp_path: Path) -> None:
     spec = {"replicas": 2, "volumeClaimTemplates": [{"metadata": {"name": "data"}}]}
     chart, claim = made("StatefulSet", "db", "apps/v1", spec=spec), made("PersistentVolumeClaim", "data-db-1")
     result = Upgrade((chart,), after=(claim,), ended=exited()).run(tmp_path)
@@ -185,7 +187,7 @@ def test_the_claims_of_a_stateful_set_are_among_what_stays(tmp_path: Path) -> No
         (Upgrade(), ""),
     ],
 )
-def test_deleted_is_said_only_of_what_is_gone(tmp_path: Path, upgrade: Upgrade, note: str) -> None:
+def test_object_is_reported_deleted_only_if_it_is_gone(tmp_path: Path, upgrade: Upgrade, note: str) -> None:
     upgrade.release, upgrade.before, upgrade.changes = (B,), (B,), DELETE
     result = upgrade.run(tmp_path)
     assert isinstance(result, Deployed)
@@ -194,11 +196,11 @@ def test_deleted_is_said_only_of_what_is_gone(tmp_path: Path, upgrade: Upgrade, 
 
 
 @pytest.mark.parametrize("ended", [printed(), exited()])
-def test_a_deploy_that_leaves_the_release_pending_fails_with_the_way_out(tmp_path: Path, ended: Outcome) -> None:
+def test_release_left_pending_fails_with_recovery_advice(tmp_path: Path, ended: Outcome) -> None:
     result = Upgrade(states_after=revisions("pending-install"), ended=ended).run(tmp_path)
     assert isinstance(result, Failure)
     assert "`helm rollback web 1 --namespace=shop`" in result.reason.text + "".join(result.notes)
 
 
-def test_the_next_deploy_may_be_at_work_already(tmp_path: Path) -> None:
+def test_pending_revision_of_a_later_deploy_is_not_a_failure(tmp_path: Path) -> None:
     assert isinstance(Upgrade(states_after=revisions("deployed pending-upgrade")).run(tmp_path), Deployed)

@@ -32,7 +32,9 @@ from tests.adapters.helm.deploy.test_upgrade import at, plan
         (None, 0.01, None, 1),
     ],
 )
-def test_the_time_of_a_step(option: int | None, limit: float | None, undo: Undo, seconds: int | None) -> None:
+def test_step_timeout_follows_option_and_limit(
+    option: int | None, limit: float | None, undo: Undo, seconds: int | None
+) -> None:
     timeout = choose_step_timeout(option, limit, undo)
     assert timeout.seconds == seconds
     assert bool(timeout.note) == (seconds != (option and option * 60))

@@ -102,7 +102,7 @@ def failed(here: World, *, repair: bool = False, render: str = RENDER) -> Failur
         ("v5.1.0", "--rollback-on-failure"),
     ],
 )
-def test_the_flag_follows_the_helm_that_runs(tmp_path: Path, version: str, flag: str) -> None:
+def test_rollback_flag_depends_on_helm_version(tmp_path: Path, version: str, flag: str) -> None:
     here = at(tmp_path, version)
     assert isinstance(run(here), Deployed)
     assert steps(here) == [TEMPLATE, VERSION, upgrade(flag)]
@@ -117,7 +117,7 @@ def test_the_flag_follows_the_helm_that_runs(tmp_path: Path, version: str, flag:
         ("v4.3.0", "of-helm-3-upgraded-4.3.0", ["--rollback-on-failure"]),
     ],
 )
-def test_a_repair_forces_only_what_is_applied_server_side(
+def test_repair_forces_conflicts_only_for_a_server_side_release(
     tmp_path: Path, version: str, release: str, flags: list[str]
 ) -> None:
     here = at(tmp_path, version, get_metadata=metadata(release))
@@ -131,7 +131,7 @@ def test_a_repair_with_helm_3_reads_no_metadata(tmp_path: Path) -> None:
     assert steps(here) == [TEMPLATE, VERSION, upgrade("--atomic")]
 
 
-def test_a_chart_that_was_rendered_for_the_clusters_version_is_again(tmp_path: Path) -> None:
+def test_deploy_renders_with_validate_if_the_preview_did(tmp_path: Path) -> None:
     here = at(tmp_path, "v3.18.0")
     assert isinstance(
         returns_failure(deploy)(here.workplace, plan(mode=RenderMode(validate=True)), repair_drift=False), Deployed
@@ -160,19 +160,19 @@ def test_the_options_of_the_stack_are_passed(tmp_path: Path) -> None:
     ]
 
 
-def test_what_was_done_is_the_whole_release_and_what_the_row_deleted(tmp_path: Path) -> None:
+def test_result_lists_all_applied_and_deleted_objects(tmp_path: Path) -> None:
     result = run(at(tmp_path, "v4.3.0"))
     assert isinstance(result, Deployed)
     assert result.done == (*(f"applied {it}" for it in plan().applied), "deleted ConfigMap/shop/old")
 
 
-def test_what_the_fresh_render_holds_is_concealed_before_anything_is_deployed(tmp_path: Path) -> None:
+def test_secrets_of_the_new_render_are_masked_before_the_upgrade(tmp_path: Path) -> None:
     here = at(tmp_path)
     run(here)
     assert steps(here)[here.concealed[CANARY] :] == [VERSION, upgrade("--rollback-on-failure")]
 
 
-def test_what_the_charts_values_hold_is_concealed_before_the_first_command(tmp_path: Path) -> None:
+def test_chart_values_are_masked_before_the_first_command(tmp_path: Path) -> None:
     here = at(tmp_path)
     (here.workplace.directory / "web" / "values.yaml").write_text("password: v4lue-of-the-chart\n")
     here.runner.answers = {"helm template": exited()}
@@ -198,7 +198,7 @@ def test_a_render_that_fails_deploys_nothing(tmp_path: Path) -> None:
         (CANARY, "another-v4lue", "Secret/shop/token"),
     ],
 )
-def test_another_render_moved_the_stack_and_deploys_nothing(
+def test_changed_render_is_reported_as_moved_and_deploys_nothing(
     tmp_path: Path, before: str, after: str, objects: str
 ) -> None:
     here = at(tmp_path)
@@ -211,7 +211,7 @@ def test_another_render_moved_the_stack_and_deploys_nothing(
     assert "v4lue" not in f"{result!r} {result.reason.text}"
 
 
-def test_neither_a_comment_nor_the_hook_of_a_test_makes_another_render(tmp_path: Path) -> None:
+def test_comments_and_test_hooks_do_not_count_as_a_changed_render(tmp_path: Path) -> None:
     test = "apiVersion: v1\nkind: Pod\nmetadata: {name: test-x7k2p, annotations: {helm.sh/hook: test}}\n"
     assert isinstance(
         returns_failure(deploy)(at(tmp_path).workplace, plan(f"{RENDER}# a comment\n---\n{test}"), repair_drift=False),
@@ -219,7 +219,7 @@ def test_neither_a_comment_nor_the_hook_of_a_test_makes_another_render(tmp_path:
     )
 
 
-def test_at_most_five_objects_are_told_and_all_are_named(tmp_path: Path) -> None:
+def test_message_shows_five_objects_and_names_lists_all(tmp_path: Path) -> None:
     more = "".join(f"---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: m{number}}}\n" for number in range(7))
     result = failed(at(tmp_path), render=RENDER + more)
     assert "ConfigMap/shop/m4 and 2 more" in result.reason.text
@@ -258,7 +258,7 @@ def test_a_version_that_cannot_be_read_deploys_nothing(tmp_path: Path, version: 
         (printed('{"name": "web", "applyMethod": ["ssa"]}'), "unreadable-output"),
     ],
 )
-def test_a_metadata_that_cannot_be_read_deploys_nothing(tmp_path: Path, found: Outcome, kind: str) -> None:
+def test_unreadable_metadata_deploys_nothing(tmp_path: Path, found: Outcome, kind: str) -> None:
     here = at(tmp_path, get_metadata=found)
     result = failed(here, repair=True)
     assert steps(here) == [TEMPLATE, VERSION, METADATA]
@@ -270,7 +270,7 @@ def test_a_metadata_that_cannot_be_read_deploys_nothing(tmp_path: Path, found: O
     ("render", "detail"),
     [(printed(RENDER.replace(CANARY, "drawn")), "random-render"), (printed(RENDER), None), (exited(), None)],
 )
-def test_only_two_unlike_renders_are_chance(tmp_path: Path, render: Outcome, detail: str | None) -> None:
+def test_stability_check_fails_only_if_the_renders_differ(tmp_path: Path, render: Outcome, detail: str | None) -> None:
     found = returns_failure(check_render_is_stable)(
         at(tmp_path, template=render).workplace, plan(mode=RenderMode(schemas=False))
     )
@@ -289,7 +289,7 @@ def test_only_two_unlike_renders_are_chance(tmp_path: Path, render: Outcome, det
         ("rollback-timeout.upgrade", "rollback-failed", "both the deploy and its rollback are incomplete. "),
     ],
 )
-def test_what_an_upgrade_that_failed_left(
+def test_failed_upgrade_is_described_from_stderr(
     tmp_path: Path, case: str, version: str, detail: str | None, note: str
 ) -> None:
     here = at(tmp_path, f"v{version}", exited(TEXTS[f"{case}-{version}"]))
@@ -301,7 +301,7 @@ def test_what_an_upgrade_that_failed_left(
     assert len(steps(here)) == 3
 
 
-def test_an_uninstall_that_failed_too(tmp_path: Path) -> None:
+def test_failed_uninstall_warns_that_objects_may_remain(tmp_path: Path) -> None:
     result = failed(at(tmp_path, "v3.18.0", exited(TEXTS["forbidden.install-3.18.0"])))
     assert result.notes[0].startswith("some or all of the objects that this first deploy created may still exist. ")
 
@@ -313,7 +313,7 @@ def test_an_uninstall_that_failed_too(tmp_path: Path) -> None:
         ('secrets "sh.helm.release.v1.web.v2" is forbidden: User "robot" cannot update resource "secrets"', "denied"),
     ],
 )
-def test_an_upgrade_whose_end_could_not_be_recorded(tmp_path: Path, cause: str, detail: str | None) -> None:
+def test_failure_to_store_the_release_reports_unknown_progress(tmp_path: Path, cause: str, detail: str | None) -> None:
     result = failed(at(tmp_path, ended=exited(f"Error: UPGRADE FAILED: update: failed to update: {cause}\n")))
     assert result.reason.detail == detail
     (note,) = result.notes
@@ -321,14 +321,14 @@ def test_an_upgrade_whose_end_could_not_be_recorded(tmp_path: Path, cause: str, 
 
 
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
-def test_a_deploy_that_meets_another_one_did_nothing(tmp_path: Path, version: str) -> None:
+def test_concurrent_deploy_reports_nothing_deployed(tmp_path: Path, version: str) -> None:
     result = failed(at(tmp_path, f"v{version}", exited(TEXTS[f"pending.upgrade-{version}"])))
     assert (result.reason.detail, result.notes) == ("release-pending", NOT_DEPLOYED)
 
 
 @pytest.mark.parametrize("ended", ["timed-out", "interrupted"])
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
-def test_an_upgrade_that_was_ended_and_could_roll_back(tmp_path: Path, version: str, ended: End) -> None:
+def test_interrupted_upgrade_warns_that_rollback_may_be_incomplete(tmp_path: Path, version: str, ended: End) -> None:
     stderr = TEXTS[f"interrupted.upgrade-{version}"]
     result = failed(at(tmp_path, f"v{version}", Outcome(ended, 1, b"", stderr, limit=10)))
     (note,) = result.notes
@@ -349,18 +349,18 @@ def test_an_upgrade_that_was_ended_and_could_roll_back(tmp_path: Path, version: 
         exited(f"{CANARY}\n", code=2),
     ],
 )
-def test_where_helm_did_not_say_what_it_left_the_way_to_see_it_is_told(tmp_path: Path, outcome: Outcome) -> None:
+def test_unknown_outcome_advises_a_drift_check(tmp_path: Path, outcome: Outcome) -> None:
     result = failed(at(tmp_path, ended=outcome))
     (note,) = result.notes
     assert note.startswith("it is unknown how far the deploy got. `sluiceway drift` checks the cluster")
 
 
 @pytest.mark.parametrize("ended", ["interrupted", "timed-out", "not-started"])
-def test_an_upgrade_that_never_started(tmp_path: Path, ended: End) -> None:
+def test_upgrade_that_never_started_reports_nothing_deployed(tmp_path: Path, ended: End) -> None:
     assert failed(at(tmp_path, ended=Outcome(ended, None, limit=1))).notes == NOT_DEPLOYED
 
 
-def test_a_conflict_names_the_repair(tmp_path: Path) -> None:
+def test_conflict_advises_repair_drift(tmp_path: Path) -> None:
     result = failed(at(tmp_path, ended=exited(TEXTS["conflict.one-4.3.0"])))
     assert dict(result.reason.names) == {"manager": "kubectl-patch", "field": "data.k", "object": "ConfigMap settings"}
     assert "a deploy with --repair-drift, which takes it back" in result.reason.next_step

@@ -49,27 +49,27 @@ def job(end="", uid=""):
     return live("Job", version="batch/v1", metadata={"uid": uid}, spec={"ttlSecondsAfterFinished": 9}, status=status)
 
 
-def test_a_job_that_removes_itself_counts_as_long_as_it_is_there(waited):
+def test_self_deleting_job_is_judged_while_it_exists(waited):
     assert cause(waited(job(), job("Failed"))) == "it failed"
     assert cause(waited(job(), job("Failed"), before=[job("Failed")])) == "it failed"
     assert cause(waited(job(), job(), None)) == END_UNKNOWN.description
     assert waited(job(), None) == Deployed()
 
 
-def test_a_job_that_the_upgrade_makes_anew_is_judged_by_this_run(waited):
+def test_recreated_job_is_judged_by_its_new_run(waited):
     assert cause(waited(job(), None, before=[])) == END_UNKNOWN.description
     assert cause(waited(job(), job(uid="2"), None, before=[job("Complete", "1")])) == END_UNKNOWN.description
     assert waited(job(), job(uid="2"), job("Complete", "2"), before=[job("Failed", "1")]) == Deployed()
 
 
-def test_a_ready_from_before_the_upgrade_is_not_believed_at_once(waited):
+def test_ready_status_from_before_the_upgrade_is_not_trusted_at_once(waited):
     assert cause(waited(GEAR, gear(2, "True"), gear(2, "False"), before=[gear(1, "True")])) == "Ready is False"
     assert waited(GEAR, gear(1, "True"), gear(1, "False"), before=[gear(1, "True")]) == Deployed()
 
 
 @pytest.mark.parametrize("name", ["Failed", "Stalled"])
 @pytest.mark.parametrize("date", [{"lastTransitionTime": "1"}, {}])
-def test_a_failure_from_before_the_upgrade_does_not_fail_the_fix(waited, name, date):
+def test_failed_status_from_before_the_upgrade_does_not_fail_the_wait(waited, name, date):
     failed = live("Gear", version="example.com/v1", status={"conditions": [{"type": name, "status": "True", **date}]})
     assert waited(GEAR, failed, gear(2, "True"), before=[failed]) == Deployed()
     for before in (None, [], [gear(1, "True")]):
@@ -77,7 +77,7 @@ def test_a_failure_from_before_the_upgrade_does_not_fail_the_fix(waited, name, d
 
 
 @pytest.mark.parametrize("before", [None, []])
-def test_by_default_only_a_job_that_has_failed_counts(waited, before):
+def test_default_wait_fails_only_on_a_failed_job(waited, before):
     assert cause(waited(job(), job("Failed"), before=before, flag=None)) == "it failed"
     (note,) = waited(job(), job(), job("Failed"), before=before, flag=None).notes
     assert "it is still running" in note
@@ -86,14 +86,14 @@ def test_by_default_only_a_job_that_has_failed_counts(waited, before):
 
 
 @pytest.mark.parametrize("before", [None, []])
-def test_the_option_waits_for_the_end_of_a_job(waited, before):
+def test_wait_for_jobs_waits_until_the_job_ends(waited, before):
     options = {"before": before, "flag": None, "wait_for_jobs": True}
     assert cause(waited(job(), job(), job("Failed"), **options)) == "it failed"
     assert waited(job(), job(), job("Complete"), **options) == Deployed()
     assert waited(job(), job(), **options).reason.detail == "not-ready"
 
 
-def test_by_default_a_custom_resource_is_held_to_what_it_says(waited):
+def test_default_wait_checks_conditions_of_a_custom_resource(waited):
     assert cause(waited(GEAR, gear(), gear(1, "False"), before=[], flag=None)) == "Ready is False"
     assert cause(waited(GEAR, gear(1, "False"), flag=None)) == "Ready is False"
     assert waited(GEAR, gear(), flag=None) == Deployed()
@@ -101,7 +101,7 @@ def test_by_default_a_custom_resource_is_held_to_what_it_says(waited):
     assert "not in the cluster" in waited(GEAR, None, flag=None).notes[0]
 
 
-def test_only_a_wait_that_was_asked_for_needs_the_permission_to_read(waited):
+def test_missing_permission_fails_only_a_requested_wait(waited):
     assert "were not checked" in waited(job(), DENIED, before=[], flag=None).notes[0]
     assert waited(job(), DENIED, before=[]).reason.detail == "denied"
     assert waited(job(), DENIED, before=[], flag=None, wait_for_jobs=True).reason.detail == "denied"

@@ -138,5 +138,5 @@ def test_every_case_has_a_row() -> None:
     assert set(ROWS) == cases
 
 
-def test_the_table_of_losses_is_long_enough() -> None:
+def test_enough_cases_show_changes_that_the_plugin_misses() -> None:
     assert sum(any(line.startswith("!") for line in lines) for lines in ROWS.values()) >= LEAST

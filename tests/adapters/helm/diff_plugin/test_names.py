@@ -51,7 +51,7 @@ def resolved(loss: Loss) -> list[Path]:
 
 
 @for_each(VERSIONS)
-def test_odd_keys(version: str) -> None:
+def test_empty_dotted_and_numeric_keys_are_resolved(version: str) -> None:
     assert list(map(write_path, resolved(Loss("odd-keys", version)))) == [
         'spec[""]',
         'spec["12"]["3"][0]["4"]',
@@ -69,7 +69,7 @@ def test_odd_keys(version: str) -> None:
 
 
 @for_each(VERSIONS)
-def test_lists_and_what_changes_its_type(version: str) -> None:
+def test_list_items_and_type_changes_are_resolved(version: str) -> None:
     assert list(map(write_path, resolved(Loss("items-of-lists", version)))) == [
         "spec.added[1]",
         "spec.addedMap[1]",
@@ -96,7 +96,7 @@ ELSEWHERE = frozenset({"asks-for-the-release", "becomes-a-hook", "drift-object-e
 
 
 @for_each([loss for loss in WHOLE if loss.name not in ELSEWHERE])
-def test_every_path_that_was_printed_is_one_that_differs(loss: Loss) -> None:
+def test_every_printed_path_resolves_to_a_difference(loss: Loss) -> None:
     for entry in entries(loss):
         if entry.fields and not entry.object.is_secret:
             before, after = (tree_of(entry, loss.printed(name)) for name in ("release.yaml", "render.yaml"))
@@ -141,20 +141,20 @@ def test_a_path_is_found_in_the_object(path: str, field: str, tree: Any, expecte
     assert resolve_path(path, field, tree, tree) == found
 
 
-def test_of_two_readings_the_one_that_differs_counts() -> None:
+def test_ambiguous_path_resolves_to_the_node_that_differs() -> None:
     before = {"a.b": {"c": 1}, "a": {"b": {"c": 1}}}
     assert resolve_path("a.b", "c", before, {"a.b": {"c": 2}, "a": {"b": {"c": 1}}}) == ("a.b", "c")
     assert resolve_path("a.b", "c", before, {"a.b": {"c": 1}, "a": {"b": {"c": 2}}}) == ("a", "b", "c")
     assert resolve_path("a.b", "c", before, {"a": {"b": {"c": 1}}}) == ("a.b", "c")
 
 
-def test_of_two_maps_what_is_below_them_counts() -> None:
+def test_child_of_two_maps_is_preferred_to_the_maps() -> None:
     assert resolve_path("", "", {"": {"": 1}}, {"": {"": 2}}) == ("", "")
     assert resolve_path("", "", {"": {"": 1}}, {"": 2}) == ("",)
     assert resolve_path("", "", {"": {"": 1}}, {}) == ("",)
 
 
-def test_a_key_and_an_index_are_told_apart_where_a_map_becomes_a_list() -> None:
+def test_key_and_index_are_distinguished_when_a_map_becomes_a_list() -> None:
     assert resolve_path("a", "0", {"a": {"b": 1}}, {"a": [1]}) == ("a", 0)
     assert resolve_path("a", "0", {"a": [1]}, {"a": {"b": 1}}) == ("a", 0)
     assert resolve_path("a", "0", {"a": {"0": 1}}, {"a": [1, 2]}) == ("a", "0")
@@ -165,7 +165,7 @@ TREES = trees(between(0, 3), KEYS)
 
 
 @for_all(maps(TREES, KEYS, 1), maps(TREES, KEYS))
-def test_what_differs_is_found_again_or_another_that_is_written_alike(before: Any, after: Any) -> None:
+def test_changed_path_resolves_to_a_difference_with_the_same_spelling(before: Any, after: Any) -> None:
     for path in changed_paths(before, after):
         if path:
             found = resolve_path(*printed(path), before, after)
@@ -174,7 +174,7 @@ def test_what_differs_is_found_again_or_another_that_is_written_alike(before: An
 
 
 @for_all(maps(TREES, KEYS, 1))
-def test_a_path_that_is_written_like_no_other_is_found_again(tree: Any) -> None:
+def test_unambiguous_path_round_trips(tree: Any) -> None:
     paths = [path for path in leaf_paths(tree) if path]
     written = [printed(path) for path in paths]
     for path in paths:
@@ -213,7 +213,7 @@ def test_any_text_gives_a_path(path: str, field: str, before: Any, after: Any) -
         ("a", "²", ("a", "²")),
     ]
 )
-def test_the_text_alone_is_split(path: str, field: str, expected: Path) -> None:
+def test_path_missing_from_both_sides_is_split_at_dots(path: str, field: str, expected: Path) -> None:
     assert resolve_path(path, field, {}, {}) == expected
     assert resolve_path(path, field, {"other": 1}, None) == expected
 
@@ -222,7 +222,7 @@ def test_the_text_alone_is_split(path: str, field: str, expected: Path) -> None:
 
 
 @pytest.mark.slow
-def test_work_is_bounded() -> None:
+def test_hostile_paths_take_bounded_time() -> None:
     deep: Any = {"x": 1}
     for _ in range(150):
         deep = {"": deep, "a": deep, "a.a": deep, "0": deep}
@@ -268,6 +268,6 @@ def test_many_paths_of_one_object_are_quick() -> None:
         ([("x",), ("a",)], ("a", "b"), True),
     ]
 )
-def test_covers(paths: list[Path], path: Path, expected: bool) -> None:
+def test_covers_matches_a_path_and_its_descendants(paths: list[Path], path: Path, expected: bool) -> None:
     assert covers(paths, path) is expected
     assert covers(frozenset(paths), path) is expected

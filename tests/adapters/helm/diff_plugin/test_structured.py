@@ -46,18 +46,18 @@ def refusal(printed: bytes | dict[str, Any]) -> Reason:
 
 
 @for_each(losses())
-def test_the_readme_says_what_was_printed(loss: Loss) -> None:
+def test_readme_matches_captured_change_types(loss: Loss) -> None:
     printed = [found["changeType"] for found in json.loads(loss.structured())]
     assert readme()[loss.name] == (", ".join(printed) or "nothing")
 
 
-def test_every_case_of_the_readme_was_captured_and_the_other_way_round() -> None:
+def test_readme_and_captures_list_the_same_cases() -> None:
     assert set(readme()) == {loss.name for loss in losses()}
     assert all((LOSSES / name / version).is_dir() for name in readme() for version in VERSIONS)
 
 
 @for_each(losses())
-def test_what_was_printed_is_read(loss: Loss) -> None:
+def test_captured_output_is_parsed(loss: Loss) -> None:
     for name in ("structured.json", *(["three-way.json"] if loss.three_way else [])):
         printed = json.loads(loss.printed(name))
         found = read(loss.printed(name), loss.namespace)
@@ -71,7 +71,7 @@ def captured(name: str, version: str = VERSIONS[1]) -> list[Entry]:
 
 
 @for_each(VERSIONS)
-def test_objects_are_addressed_as_everywhere(version: str) -> None:
+def test_entries_have_standard_addresses(version: str) -> None:
     assert [(found.change, found.address) for found in captured("added-and-removed", version)] == [
         ("REMOVE", "ConfigMap/losses-added-and-removed/a"),
         ("ADD", "Secret/losses-added-and-removed/a"),
@@ -90,23 +90,23 @@ def test_objects_are_addressed_as_everywhere(version: str) -> None:
         ],
     )
 )
-def test_a_text_name_is_a_change_that_can_not_be_read(version: str, case: str, address: str) -> None:
+def test_entry_with_only_a_text_name_has_no_fields(version: str, case: str, address: str) -> None:
     (found,) = captured(case, version)
     assert (found.address, found.change, found.fields) == (address, "MODIFY", ())
 
 
-def test_a_namespace_that_is_left_out_is_the_release_s() -> None:
+def test_missing_namespace_defaults_to_that_of_the_release() -> None:
     (found,) = captured("name-with-colon")
     assert found.address == "Role.rbac.authorization.k8s.io/losses-name-with-colon/losses:Reader"
 
 
-def test_an_object_of_the_cluster_under_two_namespaces_is_one_that_changes() -> None:
+def test_cluster_object_under_two_namespaces_is_one_modification() -> None:
     (found,) = captured("cluster-object-with-namespace")
     assert (found.address, found.change) == ("ClusterRole.rbac.authorization.k8s.io/losses-a", "MODIFY")
     assert not found.fields
 
 
-def test_an_object_that_takes_another_name_goes_and_is_made() -> None:
+def test_renamed_object_is_removed_and_added() -> None:
     assert [(found.change, found.object.name) for found in captured("base-name")] == [
         ("REMOVE", "settings-1"),
         ("ADD", "settings-2"),
@@ -122,7 +122,7 @@ def test_fields_are_kept_as_they_are_printed() -> None:
     )
 
 
-def test_a_field_without_a_path_and_one_with_an_empty_key() -> None:
+def test_empty_path_and_empty_key_are_parsed() -> None:
     (version,) = captured("drift-of-another-version")
     assert version.fields[0] == Field("", "apiVersion")
     (odd,) = captured("odd-keys")
@@ -130,21 +130,21 @@ def test_a_field_without_a_path_and_one_with_an_empty_key() -> None:
 
 
 @for_each(["secret-changed", "drift-of-a-secret"])
-def test_a_secret_s_fields_stop_at_its_data(case: str) -> None:
+def test_secret_fields_are_cut_off_at_data(case: str) -> None:
     found = captured(case)[0]
     assert found.object.is_secret
     assert [field for field in found.fields if field.path in ("data", "stringData")] == []
     assert found.fields.count(Field("", "data")) == 1
 
 
-def test_nothing_printed_is_nothing() -> None:
+def test_output_without_entries_gives_an_empty_list() -> None:
     assert captured("text-alone") == []
 
 
 # names
 
 
-def test_a_secret_of_another_group_is_no_secret() -> None:
+def test_secret_kind_of_another_group_keeps_its_fields() -> None:
     found = one(entry(apiVersion="e.com/v1", kind="Secret"))
     assert found.address == "Secret.e.com/t/a"
     assert found.fields == (Field("data", "k"),)
@@ -161,13 +161,13 @@ def test_a_secret_of_another_group_is_no_secret() -> None:
         ("t, a, Widget (v1.e.com)", "Widget.v1.e.com/t/a"),
     ]
 )
-def test_a_text_names_an_object(text: str, address: str) -> None:
+def test_text_name_is_parsed_into_an_address(text: str, address: str) -> None:
     printed = {"name": text, "changeType": "ADD", "resourceStatus": {}}
     assert one(printed, "release").address == address
 
 
 @for_each(["", "a", "t, a", "t, a, Widget", "t, a, Widget ()", "t, , Widget (v1)", "t, a\n, Widget (v1)", "t a (v1)"])
-def test_a_text_that_names_none_is_refused(text: str) -> None:
+def test_invalid_text_name_is_refused(text: str) -> None:
     assert "the name of an object" in refusal({"name": text, "changeType": "MODIFY"}).text
 
 
@@ -176,7 +176,7 @@ def test_an_entry_that_names_no_object_is_refused(field: str, value: Any) -> Non
     assert refusal(entry(**{field: value})).kind == "unreadable-output"
 
 
-def test_a_lone_surrogate_is_no_text() -> None:
+def test_lone_surrogate_is_refused() -> None:
     for where in ("name", "namespace", "kind"):
         assert refusal(entry(**{where: "\ud800"})).kind == "unreadable-output"
     for part in ("path", "field"):
@@ -209,17 +209,17 @@ def test_a_lone_surrogate_is_no_text() -> None:
         b'{"a":' * 200_000,
     ]
 )
-def test_what_is_no_list_in_json_is_refused(printed: bytes) -> None:
+def test_output_that_is_not_a_json_list_is_refused(printed: bytes) -> None:
     assert refusal(printed).kind == "unreadable-output"
 
 
 @for_each([None, 1, "a", [], [entry()], True])
-def test_a_list_of_anything_else_is_refused(node: Any) -> None:
+def test_list_item_that_is_not_an_entry_is_refused(node: Any) -> None:
     assert "object 2 of the diff" in refusal(output(entry(), node)).text
 
 
 @for_each(["OWNERSHIP", "MODIFY_SUPPRESSED", "", "modify", "RENAME", CANARY, "ADD "])
-def test_another_step_is_unknown(step: str) -> None:
+def test_unknown_change_type_is_refused(step: str) -> None:
     for printed in (entry(changeType=step), {"name": "t, a, ConfigMap (v1)", "changeType": step}):
         reason = refusal(printed)
         assert reason.kind == "unknown-step"
@@ -228,7 +228,7 @@ def test_another_step_is_unknown(step: str) -> None:
 
 
 @for_each([1, None, ["ADD"]])
-def test_a_step_that_is_no_text(step: Any) -> None:
+def test_non_string_change_type_is_refused(step: Any) -> None:
     assert refusal(entry(changeType=step)).kind in ("unreadable-output", "unknown-step")
 
 
@@ -246,7 +246,7 @@ def test_a_change_without_fields_is_refused(changes: Any) -> None:
 
 
 @for_each([None, 1, [], {}, {"change": "move"}, {"change": 1}, {"change": "add", "path": 1}, {"change": ["add"]}])
-def test_a_field_that_is_none_is_refused(change: Any) -> None:
+def test_malformed_field_change_is_refused(change: Any) -> None:
     printed = entry(changes=[{"path": "data", "field": "k", "change": "add"}, change])
     assert "object 1 of the diff, change 2" in refusal(printed).text
 
@@ -254,21 +254,21 @@ def test_a_field_that_is_none_is_refused(change: Any) -> None:
 @for_each(
     zip([("MODIFY", "MODIFY"), ("ADD", "ADD"), ("REMOVE", "MODIFY"), ("ADD", "REMOVE", "ADD"), ("ADD", "MODIFY")])
 )
-def test_one_object_twice_is_refused(steps: tuple[str, ...]) -> None:
+def test_duplicate_object_is_refused(steps: tuple[str, ...]) -> None:
     assert "each object once" in refusal(output(*(entry(changeType=step) for step in steps))).text
 
 
-def test_one_object_in_two_versions_is_one_object() -> None:
+def test_object_in_two_api_versions_is_refused_as_duplicate() -> None:
     assert "once" in refusal(output(entry(apiVersion="apps/v1"), entry(apiVersion="apps/v2"))).text
 
 
 @for_each(zip([("ADD", "REMOVE"), ("REMOVE", "ADD")]))
-def test_an_object_that_is_removed_and_added_changes(steps: tuple[str, str]) -> None:
+def test_removal_and_addition_merge_into_a_modification(steps: tuple[str, str]) -> None:
     found = one(output(*(entry(changeType=step) for step in steps)))
     assert (found.change, found.fields) == ("MODIFY", ())
 
 
-def test_a_new_name_that_is_another_object_s_is_refused() -> None:
+def test_rename_onto_another_entry_is_refused() -> None:
     change = {"path": "metadata", "field": "name", "change": "replace", "oldValue": "a", "newValue": "b"}
     renamed = entry(changes=[change])
     assert [(it.change, it.object.name) for it in read(renamed)] == [("REMOVE", "a"), ("ADD", "b")]
@@ -287,7 +287,7 @@ def test_no_value_gets_into_a_reason(broken: dict[str, Any]) -> None:
     assert CANARY not in repr(refusal({**entry(), **broken}))
 
 
-def test_a_secret_whose_error_was_printed_as_a_field_is_not_read() -> None:
+def test_error_printed_as_a_secret_field_is_dropped() -> None:
     changes = [{"field": f"Error parsing new secret: {CANARY}", "change": "add", "newValue": CANARY}]
     found = one(entry(kind="Secret", changes=changes))
     assert found.fields == ()
@@ -310,7 +310,7 @@ _JSON = trees(one_of(None, True, between(-9, 9), 1.5, float("nan"), any_unicode)
 
 
 @for_all(some(one_of(_JSON, builds(lambda found: entry(**found), maps(_JSON, sorted(entry())))), 2), examples=50)
-def test_anything_is_read_or_refused(printed: list[Any]) -> None:
+def test_arbitrary_entries_are_parsed_or_refused(printed: list[Any]) -> None:
     found = returns_reason(parse_structured_diff)(output(*printed), "t")
     assert isinstance(found, Reason) or len({it.address for it in found}) == len(found)
 

@@ -78,7 +78,7 @@ def paths(sides: ObjectSides) -> list[str]:
 
 
 @for_each(losses())
-def test_what_was_printed_is_read_under_the_names_of_the_structured_output(loss: Loss) -> None:
+def test_captured_output_has_the_same_addresses_as_structured_output(loss: Loss) -> None:
     found = {sides.address: sides for sides in captured(loss.name, loss.version)}
     entries = parse_structured_diff(loss.structured(), loss.namespace)
     assert not isinstance(entries, Reason)
@@ -88,7 +88,7 @@ def test_what_was_printed_is_read_under_the_names_of_the_structured_output(loss:
 
 
 @for_each(VERSIONS)
-def test_drift_by_hand_beside_a_change_of_the_code(version: str) -> None:
+def test_drift_and_code_change_are_both_parsed(version: str) -> None:
     text, web, gone = captured("drift", version)
     assert paths(text) == ["data.k", "data.l"]
     assert text.before is not None
@@ -108,7 +108,7 @@ def test_drift_by_hand_beside_a_change_of_the_code(version: str) -> None:
 
 
 @for_each(VERSIONS)
-def test_what_the_structured_output_leaves_out_is_read(version: str) -> None:
+def test_changes_missing_from_structured_output_are_found(version: str) -> None:
     for name, expected in (
         ("empty-selector", ["spec.ingress[0].from[0].namespaceSelector"]),
         ("empty-list", ["spec.egress"]),
@@ -122,7 +122,7 @@ def test_what_the_structured_output_leaves_out_is_read(version: str) -> None:
 
 
 @for_each(VERSIONS)
-def test_a_secret_s_data_tell_which_keys_differ_and_nothing_else(version: str) -> None:
+def test_secret_shows_only_which_keys_differ(version: str) -> None:
     first, second = captured("drift-of-a-secret", version)
     assert (paths(first), paths(second)) == (["data.a"], ["data.a"])
     (changed,) = captured("secret-changed", version)
@@ -130,26 +130,26 @@ def test_a_secret_s_data_tell_which_keys_differ_and_nothing_else(version: str) -
 
 
 @for_each(VERSIONS)
-def test_a_secret_that_the_plugin_could_not_read_changes_all_the_same(version: str) -> None:
+def test_secret_unreadable_to_the_plugin_is_still_a_modification(version: str) -> None:
     (found,) = captured("secret-bad-base64", version)
     assert (found.address, found.change) == ("Secret/losses-secret-bad-base64/a", "MODIFY")
     assert (found.before, found.after) == (None, None)
 
 
-def test_a_new_secret_and_one_that_goes() -> None:
+def test_added_and_removed_secrets_have_one_side() -> None:
     (added,) = [sides for sides in captured("added-and-removed") if sides.object.is_secret]
     assert (added.change, added.before) == ("ADD", None)
     gone = of_trees(secret({"k": "-------- # (3 bytes)"}), None)
     assert (one(gone).change, one(gone).after) == ("REMOVE", None)
 
 
-def test_an_object_of_the_cluster_under_two_namespaces_is_one_that_changes() -> None:
+def test_cluster_object_under_two_namespaces_is_one_modification() -> None:
     (found,) = captured("cluster-object-with-namespace")
     assert found.change == "MODIFY"
     assert paths(found) == ["metadata.namespace", "rules[0].verbs[0]"]
 
 
-def test_an_object_that_takes_another_name_goes_and_is_made() -> None:
+def test_renamed_object_is_removed_and_added() -> None:
     gone, made = captured("base-name")
     assert (gone.change, gone.object.name, gone.after) == ("REMOVE", "settings-1", None)
     assert (made.change, made.object.name, made.before) == ("ADD", "settings-2", None)
@@ -174,7 +174,7 @@ def object_pairs(dice: Random) -> list[tuple[Tree | None, Tree | None]]:
 
 
 @for_all(object_pairs, examples=40)
-def test_objects_read_back_whole(pairs: list[tuple[Tree | None, Tree | None]]) -> None:
+def test_objects_round_trip(pairs: list[tuple[Tree | None, Tree | None]]) -> None:
     wanted = [pair for pair in pairs if pair[0] != pair[1]]
     content = "".join(of_trees(*pair) for pair in wanted)
     addresses = [_address(pair) for pair in wanted]
@@ -194,7 +194,7 @@ def _address(pair: tuple[Tree | None, Tree | None]) -> str:
 
 
 @for_each([*HOSTILE_TEXTS, "t, b, ConfigMap (v1) has changed:\n+ x\n- y\n", "\n\nt, b, C (v1)\n"])
-def test_a_text_that_looks_like_the_output_is_a_text(text: str) -> None:
+def test_string_that_looks_like_diff_output_is_preserved(text: str) -> None:
     before, after = ({**config_map(), "data": {"a": value, "k": text, "l": value}} for value in "xy")
     found = one(of_trees(before, after))
     assert is_same_tree(found.before, before)
@@ -203,7 +203,7 @@ def test_a_text_that_looks_like_the_output_is_a_text(text: str) -> None:
     assert is_same_tree(other.before, before)
 
 
-def test_a_text_at_the_end_keeps_its_newline() -> None:
+def test_last_string_keeps_its_trailing_newline() -> None:
     texts = [
         f"kind: ConfigMap\napiVersion: v1\nmetadata:\n  name: a\ndata:\n  k: {mark}\n    a\n" for mark in ("|", "|-")
     ]
@@ -212,7 +212,7 @@ def test_a_text_at_the_end_keeps_its_newline() -> None:
     assert (found.after or {})["data"] == {"k": "a"}
 
 
-def test_an_empty_line_of_one_side_belongs_to_it() -> None:
+def test_empty_line_on_one_side_is_preserved() -> None:
     head = "kind: ConfigMap\napiVersion: v1\nmetadata:\n  name: a\ndata:\n  k: |\n    a\n"
     found = one(printed(f"{head}\n    b\n", f"{head}    b\n"))
     assert (found.before or {})["data"] == {"k": "a\n\nb\n"}
@@ -221,7 +221,7 @@ def test_an_empty_line_of_one_side_belongs_to_it() -> None:
 
 
 @for_each(["", "\n", "\n\n"])
-def test_nothing_is_nothing(content: str) -> None:
+def test_empty_output_has_no_entries(content: str) -> None:
     assert read(content) == []
 
 
@@ -229,7 +229,7 @@ def test_nothing_is_nothing(content: str) -> None:
 
 
 @for_all(maps(lambda dice: (dice.choice("-+R"), dice.randint(1, 99)), "abc"))
-def test_the_length_of_a_value_neither_shows_nor_counts(data: dict[str, tuple[str, int]]) -> None:
+def test_secret_length_is_neither_shown_nor_compared(data: dict[str, tuple[str, int]]) -> None:
     before, after = (
         {
             key: f"{mark * 8 if mark != 'R' else 'REDACTED'} # ({length + more} bytes)"
@@ -242,19 +242,19 @@ def test_the_length_of_a_value_neither_shows_nor_counts(data: dict[str, tuple[st
     assert not MASK.search(repr((found.before, found.after)))
 
 
-def test_of_a_length_only_whether_it_is_nothing_counts() -> None:
+def test_empty_secret_value_differs_from_a_non_empty_one() -> None:
     before, after = (secret({"a": f"REDACTED # ({length} bytes)"}) for length in (0, 1))
     assert paths(one(of_trees(before, after))) == ["data.a"]
     assert one(of_trees(None, before)).after == secret({"a": ""})
 
 
-def test_stand_ins_that_differ_are_values_that_differ() -> None:
+def test_different_masks_mean_different_values() -> None:
     before = secret({"a": "-------- # (3 bytes)", "b": "REDACTED # (3 bytes)"})
     after = secret({"a": "++++++++ # (3 bytes)", "b": "REDACTED # (3 bytes)"})
     assert paths(one(of_trees(before, after))) == ["data.a"]
 
 
-def test_what_is_called_string_data_is_data() -> None:
+def test_string_data_is_treated_as_data() -> None:
     data = {"a": "REDACTED # (3 bytes)"}
     before = secret(data)
     after = {**{key: node for key, node in before.items() if key != "data"}, "stringData": data, "type": "b"}
@@ -274,7 +274,7 @@ def test_what_is_called_string_data_is_data() -> None:
         {"a": 1},
     ]
 )
-def test_a_secret_without_a_stand_in_is_refused(value: Any) -> None:
+def test_unmasked_secret_value_is_refused(value: Any) -> None:
     before, after = secret({"k": value}), secret({"k": "++++++++ # (3 bytes)"})
     reason = refusal(of_trees(before, after))
     assert "placeholders" in reason.text
@@ -282,7 +282,7 @@ def test_a_secret_without_a_stand_in_is_refused(value: Any) -> None:
 
 
 @for_each(crossed(zip(["old", "new"]), zip(["parsing", "encoding"])))
-def test_an_error_in_the_place_of_a_secret_is_not_read(side: str, word: str) -> None:
+def test_error_printed_instead_of_a_secret_is_dropped(side: str, word: str) -> None:
     error = f"Error {word} {side} secret: {CANARY}: {{"
     good = dump(secret({"k": "++++++++ # (3 bytes)"}))
     texts = (error, good) if side == "old" else (good, error)
@@ -294,7 +294,7 @@ def test_an_error_in_the_place_of_a_secret_is_not_read(side: str, word: str) -> 
         assert (found.before, found.after) == (None, None)
 
 
-def test_a_secret_of_another_group_is_concealed_too() -> None:
+def test_secret_kind_of_another_group_is_masked_too() -> None:
     before, after = ({**secret({"k": f"{mark * 8} # (3 bytes)"}), "apiVersion": "e.com/v1"} for mark in "-+")
     found = one(of_trees(before, after))
     assert not found.object.is_secret
@@ -335,7 +335,7 @@ def test_a_secret_of_another_group_is_concealed_too() -> None:
         (of_trees(config_map(), config_map("w")) * 2, "each object once"),
     ]
 )
-def test_what_is_no_such_output_is_refused(content: str | bytes, expected: str) -> None:
+def test_malformed_output_is_refused(content: str | bytes, expected: str) -> None:
     reason = refusal(content)
     assert reason.kind == "unreadable-output"
     assert expected in reason.text
@@ -347,19 +347,19 @@ def test_what_is_no_such_output_is_refused(content: str | bytes, expected: str) 
         ("has changed, but diff is empty after suppression.", "MODIFY_SUPPRESSED"),
     ]
 )
-def test_another_step_is_unknown(said: str, step: str) -> None:
+def test_unknown_change_type_is_refused(said: str, step: str) -> None:
     reason = refusal(printed(dump(config_map()), dump(config_map("w")), f"t, a, ConfigMap (v1) {said}"))
     assert (reason.kind, reason.names["found"]) == ("unknown-step", step)
     assert "ConfigMap/t/a" in reason.text
 
 
-def test_a_place_counts_lines() -> None:
+def test_error_names_the_line_of_the_diff() -> None:
     second = printed("a: [1\n", "b: 1\n", "t, b, ConfigMap (v1) has changed:")
     first = of_trees(config_map(), config_map("w"))
     assert f"line {first.count(chr(10)) + 1} of the diff" in refusal(first + second).text
 
 
-def test_one_object_removed_and_added_is_one_that_changes() -> None:
+def test_removal_and_addition_merge_into_a_modification() -> None:
     for order in (1, -1):
         blocks = [of_trees(config_map(), None), of_trees(None, config_map("w"))][::order]
         assert paths(one("".join(blocks))) == ["data.k"]
@@ -376,7 +376,7 @@ def test_one_object_removed_and_added_is_one_that_changes() -> None:
         of_trees(config_map(CANARY), None),
     ]
 )
-def test_no_value_shows(content: str) -> None:
+def test_values_stay_out_of_reprs_and_reasons(content: str) -> None:
     found = one(content)
     assert CANARY in repr((found.before, found.after))
     assert CANARY not in repr(found)

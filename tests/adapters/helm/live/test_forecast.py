@@ -83,21 +83,21 @@ def workload(**spec: Any) -> Tree:
 
 
 @BOTH
-def test_what_is_there_is_taken_over_with_the_fields_that_change(client: HelmClient, server_side: bool) -> None:
+def test_takeover_lists_the_fields_that_change(client: HelmClient, server_side: bool) -> None:
     live = there(config(a="hand", b="same", old="x", mine="x"), helm="data.b data.old", hand="data.a data.mine")
     found = seen(client, None, config(a="code", b="same"), live, server_side)
     assert lines(found.changes) == ["import data.a data.old" if server_side else "import data.a"]
     assert (lines(found.taken_over_fields), found.blocker) == (["update data.a"] * server_side, None)
 
 
-def test_what_is_not_the_releases_is_neither_taken_nor_deleted(client: HelmClient) -> None:
+def test_foreign_object_is_neither_taken_over_nor_deleted(client: HelmClient) -> None:
     other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
     assert "kubectl label configmap/a" in seen(client, None, config(), there(config(), marks={})).next_step
     for before, after in ((None, config()), (config(), config(a="b")), (config(), None)):
         assert "belongs to the release mall/web" in seen(client, before, after, other).what
 
 
-def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(client: HelmClient) -> None:
+def test_only_an_install_is_advised_to_name_the_owning_release(client: HelmClient) -> None:
     other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
     assert "set `release: web` and `namespace: mall`" in seen(client, None, config(), other).next_step
     assert seen(client, config(), config(a="b"), other).next_step == ERRORS["not-owned"].next
@@ -109,7 +109,7 @@ def test_only_a_stack_without_a_release_is_told_to_name_the_other_one(client: He
 
 
 @BOTH
-def test_a_default_that_the_chart_begins_to_change_was_changed_by_nobody(client: HelmClient, server_side: bool) -> None:
+def test_server_default_that_the_chart_starts_to_set_is_not_drift(client: HelmClient, server_side: bool) -> None:
     live = there(workload(revisionHistoryLimit=10), helm="spec.paused")
     after = workload(revisionHistoryLimit=3, minReadySeconds=5)
     assert seen(client, workload(minReadySeconds=0), after, live, server_side).reverted_drift == ()
@@ -118,7 +118,7 @@ def test_a_default_that_the_chart_begins_to_change_was_changed_by_nobody(client:
 
 
 @BOTH
-def test_drift_for_which_the_cluster_refuses_the_chart_has_its_holder(client: HelmClient, server_side: bool) -> None:
+def test_drift_that_blocks_the_chart_is_reported_with_its_owner(client: HelmClient, server_side: bool) -> None:
     chart, by_hand = (made("Service", spec={"ports": [{"name": "http", "port": port}]}) for port in (80, 81))
     live = there(by_hand, hand='spec.ports.k:{"port":81}.port spec.ports.k:{"port":81}.name')
     ours = seen(client, chart, chart, live, server_side)
@@ -135,7 +135,7 @@ def test_drift_for_which_the_cluster_refuses_the_chart_has_its_holder(client: He
     assert [(it.manager, edit.op) for it in found.drift[0].holders for edit in it.edits] == [(HAND, "add")]
 
 
-def test_keep_is_read_from_the_live_object(client: HelmClient) -> None:
+def test_keep_policy_is_read_from_the_live_object(client: HelmClient) -> None:
     assert lines(seen(client, kept(config()), None, there(config())).changes) == ["delete"]
     assert lines(seen(client, config(), None, there(kept(config()))).changes) == ["forget"]
 
@@ -151,7 +151,9 @@ def test_keep_is_read_from_the_live_object(client: HelmClient) -> None:
         ({}, {}, "hand", False),
     ],
 )
-def test_replicas_fall_to_one(client: HelmClient, before: Tree, after: Tree, by: str, falls: bool) -> None:
+def test_reset_of_replicas_to_one_is_predicted(
+    client: HelmClient, before: Tree, after: Tree, by: str, falls: bool
+) -> None:
     live = there(workload(replicas=10), **{by[:4]: "spec.replicas"})
     found = seen(client, workload(**before), workload(**after), live, "server-side" in by)
     assert (lines(found.changes), "becomes 1" in str(found.field_notes)) == (["update spec.replicas"] * falls, falls)
@@ -159,7 +161,7 @@ def test_replicas_fall_to_one(client: HelmClient, before: Tree, after: Tree, by:
 
 @BOTH
 @pytest.mark.parametrize("code", ["old", "hand", "new"])
-def test_a_field_that_somebody_holds_is_a_conflict_or_written_over(
+def test_field_owned_by_others_conflicts_server_side_and_is_overwritten_client_side(
     client: HelmClient, code: str, server_side: bool
 ) -> None:
     found = seen(client, config(a="old"), config(a=code), there(config(a="hand"), hand="data.a"), server_side)
@@ -171,7 +173,7 @@ def test_a_field_that_somebody_holds_is_a_conflict_or_written_over(
 
 
 @BOTH
-def test_a_dropped_field_that_somebody_holds_stays_under_an_apply(client: HelmClient, server_side: bool) -> None:
+def test_dropped_field_owned_by_others_stays_only_server_side(client: HelmClient, server_side: bool) -> None:
     found = seen(
         client, config(a="1", b="1"), config(b="1"), there(config(a="2", b="1"), "data.b", "data.a"), server_side
     )
@@ -181,7 +183,7 @@ def test_a_dropped_field_that_somebody_holds_stays_under_an_apply(client: HelmCl
 @BOTH
 @pytest.mark.parametrize("kind", ["ConfigMap", "Secret"])
 @pytest.mark.parametrize("without", [{}, {"data": None}])
-def test_a_patch_that_drops_a_map_takes_the_keys_of_others_along(
+def test_patch_that_drops_a_map_removes_keys_of_other_managers(
     client: HelmClient, kind: str, without: Tree, server_side: bool
 ) -> None:
     filled, bare = made(kind, data={"a": "YQ=="}), made(kind, **without)
@@ -193,13 +195,13 @@ def test_a_patch_that_drops_a_map_takes_the_keys_of_others_along(
 
 
 @BOTH
-def test_an_empty_map_that_is_written_as_a_whole_meets_who_filled_it(client: HelmClient, server_side: bool) -> None:
+def test_empty_atomic_map_conflicts_with_the_manager_that_filled_it(client: HelmClient, server_side: bool) -> None:
     code, live = workload(selector={}), there(workload(selector={"a": "b"}), hand="spec.selector")
     found = seen(client, code, code, live, server_side)
     assert (lines(found.conflicts), found.reverted_drift) == (["update spec.selector.a"] * server_side, ())
 
 
-def test_what_a_failed_revision_left_in_a_custom_resource_is_drift(client: HelmClient) -> None:
+def test_value_left_by_failed_revision_in_custom_resource_is_drift(client: HelmClient) -> None:
     code, live = (made("Widget", api_version="a.io/v1", spec={"size": it}) for it in (1, 2))
     assert lines(seen(client, code, code, there(live, helm="spec.size"), False).drift_missed_by_plugin) == [
         "update spec.size"
@@ -207,7 +209,7 @@ def test_what_a_failed_revision_left_in_a_custom_resource_is_drift(client: HelmC
 
 
 @pytest.mark.parametrize("policy", ["Delete", "Retain"])
-def test_a_claim_that_goes_with_its_set_is_named_and_never_left_to_a_rollback(client: HelmClient, policy: str) -> None:
+def test_claim_deleted_with_its_stateful_set_is_named_and_blocks_rollback(client: HelmClient, policy: str) -> None:
     spec = {
         "volumeClaimTemplates": [{"metadata": {"name": "d"}}],
         "persistentVolumeClaimRetentionPolicy": {"whenDeleted": policy},
@@ -224,7 +226,7 @@ def test_no_key_of_a_secret_is_named(client: HelmClient) -> None:
     assert (lines(found.conflicts), "hidden" in f"{found}{found.blocker}") == (["update data"], False)
 
 
-def test_items_are_found_by_their_keys_and_a_lost_one_is_told(client: HelmClient) -> None:
+def test_list_items_are_matched_by_key_and_a_missing_one_is_drift(client: HelmClient) -> None:
     udp, tcp, web = {"port": 53, "protocol": "UDP"}, {"port": 53}, {"port": 80}
     code = made("Service", spec={"ports": [udp, tcp, web]})
     live = made("Service", spec={"ports": [{**web, "protocol": "TCP"}, udp]})
@@ -233,7 +235,9 @@ def test_items_are_found_by_their_keys_and_a_lost_one_is_told(client: HelmClient
 
 
 @pytest.mark.parametrize(("by", "drift"), [("helm", []), ("hand", ["update spec.rules[0].more"])])
-def test_what_the_server_adds_to_a_custom_resource_is_no_drift(client: HelmClient, by: str, drift: list[str]) -> None:
+def test_field_added_to_custom_resource_by_the_server_is_not_drift(
+    client: HelmClient, by: str, drift: list[str]
+) -> None:
     code, live = (made("Widget", api_version="a.io/v1", spec={"rules": [{"a": 1, **it}]}) for it in ({}, {"more": 1}))
     assert lines(seen(client, code, code, there(live, **{by: "spec.rules"})).drift_missed_by_plugin) == drift
 
@@ -246,7 +250,7 @@ def test_what_the_server_adds_to_a_custom_resource_is_no_drift(client: HelmClien
         (config(a="2"), there(config(a="3"), hand="data.a")),
     ],
 )
-def test_what_happens_while_a_person_thinks_moves_the_deploy(
+def test_live_change_after_the_preview_is_reported_as_moved(
     client: HelmClient, after: Tree | None, now: ClusterState
 ) -> None:
     then = there(config(a="1"), helm="data.a")
@@ -262,7 +266,7 @@ TREES = trees(one_of(None, True, False, between(-2, 2), "", "a", "1m"), ["a", "d
 
 
 @for_all(TREES, TREES, one_of("", "spec", "spec.a", 'spec.k:{"a":1}.a'))
-def test_any_tree_is_like_itself_and_can_be_held_against_any_other(one: Any, other: Any, hand: str) -> None:
+def test_arbitrary_tree_equals_itself_and_compares_with_any_other(one: Any, other: Any, hand: str) -> None:
     client = answered_by({})
     code = made("Service", spec=one)
     assert not isinstance(seen(client, code, code, there(made("Service", spec=other), hand=hand)), Reason)
@@ -270,14 +274,14 @@ def test_any_tree_is_like_itself_and_can_be_held_against_any_other(one: Any, oth
 
 
 @for_all(between(1, 10**6), one_of(("", 1000, "m"), ("Gi", 1024, "Mi"), ("e3", 1, "k")), between(0, 1))
-def test_a_quantity_is_alike_in_any_unit(number: int, units: tuple[str, int, str], off: int) -> None:
+def test_quantities_in_different_units_are_equivalent(number: int, units: tuple[str, int, str], off: int) -> None:
     large, factor, small = units
     code, live = ({"limits": {"cpu": it}} for it in (f"{number}{large}", f"{number * factor + off}{small}"))
     assert [it.is_equivalent for it in manifest_fields(code, LiveObject(live))] == [not off]
 
 
 @for_all(any_unicode, one_of(None, TREES))
-def test_the_lookup_gives_any_text_back_and_refuses_other_lines(text: str, other: Any) -> None:
+def test_lookup_round_trips_any_string_and_refuses_malformed_lines(text: str, other: Any) -> None:
     named = ObjectRef("v1", "ConfigMap", "shop", "a")
     name = ["v1", "ConfigMap", "shop", "a"]
     line = json.dumps({"name": name, "object": config(a=text)} if other is None else other, ensure_ascii=False)
@@ -297,7 +301,7 @@ def test_the_lookup_gives_any_text_back_and_refuses_other_lines(text: str, other
         (HAND, {"a": "live"}, False),
     ],
 )
-def test_what_a_former_deployer_left_takes_no_repair(client: HelmClient, by: str, stored: Tree, taken: bool) -> None:
+def test_field_of_a_former_deploy_tool_needs_no_repair(client: HelmClient, by: str, stored: Tree, taken: bool) -> None:
     live = there(config(a="live"), hand="data.a")
     (one,) = filter(None, live.objects.values())
     one.metadata["managedFields"][-1]["manager"] = by
@@ -305,12 +309,12 @@ def test_what_a_former_deployer_left_takes_no_repair(client: HelmClient, by: str
     assert (bool(found.taken_over_fields), found.blocker is None, found.reverted_drift) == (taken, taken, ())
 
 
-def test_a_takeover_says_from_whom_although_nothing_changes(client: HelmClient) -> None:
+def test_takeover_without_changes_names_the_previous_manager(client: HelmClient) -> None:
     (change,) = seen(client, None, config(a="b"), there(config(a="b"), hand="data.a")).changes
     assert (change.op, [(it.manager, it.keys) for it in change.holders]) == ("none", [(HAND, ())])
 
 
-def test_a_takeover_names_items_wherever_the_live_object_has_them(client: HelmClient) -> None:
+def test_takeover_matches_list_items_at_any_live_index(client: HelmClient) -> None:
     def env(**values: str) -> Tree:
         return workload(env=[{"name": name, "value": value} for name, value in values.items()])
 

@@ -36,11 +36,11 @@ OLD, NEW = config("a", k="one", same="s"), config("a", k="two", same="s")
         ([kept(OLD)], [], "forget ConfigMap/shop/a"),
     ]
 )
-def test_what_differs_is_shown_once(before: list[Tree], after: list[Tree], line: str) -> None:
+def test_difference_gives_one_change(before: list[Tree], after: list[Tree], line: str) -> None:
     assert lines(row(before, after)) == [line]
 
 
-def test_nothing_on_either_side_is_in_sync() -> None:
+def test_equal_sides_give_no_changes() -> None:
     assert row([OLD, hook(config("b"))], [OLD, hook(config("b"))]) == ()
 
 
@@ -56,7 +56,7 @@ def test_nothing_on_either_side_is_in_sync() -> None:
         ({"b": [{"c": 1, "d": 2}]}, {"b": [{"c": 2, "d": 3}]}, "spec.b[0].c spec.b[0].d"),
     ]
 )
-def test_what_goes_and_a_new_item_are_one_path_and_a_new_map_is_its_leaves(before, after, paths) -> None:
+def test_removal_and_new_item_are_one_path_but_new_map_lists_its_leaves(before, after, paths) -> None:
     sides = ([made.made(spec={"a": 1, **side})] for side in (before, after))
     assert lines(row(*sides)) == [f"update ConfigMap/shop/a {paths}"]
 
@@ -76,13 +76,13 @@ def widget(value: str, name: str = "x") -> Tree:
     return made.made("Widget", name, "example.com/v1", spec={"a": value})
 
 
-def test_a_custom_kind_of_the_cluster_has_no_namespace() -> None:
+def test_cluster_scoped_custom_object_has_no_namespace() -> None:
     changes = row([CRD, widget("1")], [CRD, widget("2")])
     assert lines(changes) == ["update Widget.example.com/x spec.a"]
 
 
 @for_each(crossed([([], [CRD]), ([CRD], [])], zip(["1", "2"])))
-def test_a_chart_that_brings_or_drops_the_kind_of_an_object_keeps_the_object(
+def test_adding_or_dropping_a_crd_keeps_the_address_of_its_object(
     before: list[Tree], after: list[Tree], value: str
 ) -> None:
     changes = row([*before, widget("1")], [*after, widget(value)])
@@ -90,7 +90,7 @@ def test_a_chart_that_brings_or_drops_the_kind_of_an_object_keeps_the_object(
     assert of_widget == (["update Widget.example.com/x spec.a"] if value == "2" else [])
 
 
-def test_a_kind_that_belongs_to_namespaces_keeps_them() -> None:
+def test_namespaced_custom_object_keeps_its_namespace() -> None:
     crd = {**CRD, "spec": {**CRD["spec"], "scope": "Namespaced"}}
     changes = row([crd, widget("1")], [crd, widget("2")])
     assert lines(changes) == ["update Widget.example.com/shop/x spec.a"]
@@ -103,7 +103,7 @@ HOOKS = [(OLD, NEW, OLD, OLD), (OLD, OLD, OLD, NEW), (OLD, NEW, OLD, NEW)]
 
 
 @for_each(crossed(HOOKS, zip(["plain", "hook"])))
-def test_a_change_of_a_hook_or_of_its_namesake_is_a_change(
+def test_change_of_hook_or_plain_object_with_same_name_is_shown(
     plain: Tree, new_plain: Tree, of_hook: Tree, new_hook: Tree, first: str
 ) -> None:
     before, after = [plain, hook(of_hook)], [new_plain, hook(new_hook)]
@@ -112,7 +112,7 @@ def test_a_change_of_a_hook_or_of_its_namesake_is_a_change(
     assert lines(row(before, after)) == ["update ConfigMap/shop/a data.k"]
 
 
-def test_the_paths_of_a_hook_and_of_its_namesake_stand_together() -> None:
+def test_paths_of_hook_and_plain_object_with_same_name_are_merged() -> None:
     before = [config("a", k="1", l="1"), hook(config("a", k="1", l="1"))]
     after = [config("a", k="2", l="1"), hook(config("a", k="1", l="2"))]
     assert lines(row(before, after)) == ["update ConfigMap/shop/a data.k data.l"]
@@ -130,7 +130,9 @@ def test_the_paths_of_a_hook_and_of_its_namesake_stand_together() -> None:
         ([hook(OLD), OLD], [], "delete"),
     ]
 )
-def test_one_of_the_two_comes_or_goes(before: list[Tree], after: list[Tree], op: str) -> None:
+def test_adding_or_dropping_one_of_two_objects_with_same_name_is_shown(
+    before: list[Tree], after: list[Tree], op: str
+) -> None:
     assert lines(row(before, after)) == [f"{op} ConfigMap/shop/a"]
 
 
@@ -138,7 +140,7 @@ def test_one_of_the_two_comes_or_goes(before: list[Tree], after: list[Tree], op:
 
 
 @for_each(["annotations", "labels"])
-def test_a_null_in_a_map_of_texts_is_shown_it_becomes_an_empty_text(key: str) -> None:
+def test_null_in_a_string_map_is_a_change(key: str) -> None:
     texts: list[dict[str, Any]] = [{key: {"x": "1"}}, {key: {"x": "1", "y": None}}]
     plain, null = (made.made(**text) for text in texts)
     assert lines(row([plain], [null])) == [f"update ConfigMap/shop/a metadata.{key}.y"]
@@ -152,7 +154,7 @@ def test_a_null_in_data_is_shown(before: Tree, after: Tree) -> None:
     assert line == "update ConfigMap/shop/a data.k"
 
 
-def test_any_other_null_says_nothing() -> None:
+def test_other_nulls_are_ignored() -> None:
     before, after = made.made(spec={"a": 1}), made.made(spec={"a": 1, "b": None, "data": None})
     changes = row([before], [after])
     assert lines(changes) == []
@@ -190,7 +192,7 @@ SECRETS = [
 
 
 @for_each(SECRETS)
-def test_a_secret_stops_at_its_data_and_shows_no_value(before: Tree, after: Tree) -> None:
+def test_secret_path_ends_at_data_and_shows_no_value(before: Tree, after: Tree) -> None:
     changes = row([before], [after], shows=lambda _path: True)
     assert lines(changes) == ["update Secret/shop/a data"]
     assert changes[0].values == ()
@@ -198,12 +200,12 @@ def test_a_secret_stops_at_its_data_and_shows_no_value(before: Tree, after: Tree
     assert "QUFB" not in repr(changes)
 
 
-def test_a_secret_that_moves_its_data_is_the_same() -> None:
+def test_moving_data_to_string_data_is_not_a_change() -> None:
     changes = row([SECRETS[1][0]], [made.made("Secret", stringData={"k": "AAAA"})])
     assert lines(changes) == []
 
 
-def test_a_secret_of_another_group_is_any_object() -> None:
+def test_secret_kind_of_another_group_is_an_ordinary_object() -> None:
     before, after = (made.made("Secret", api_version="example.com/v1", data={"k": it}) for it in "ab")
     shown: Any = row([before], [after], shows=lambda _path: True)[0]
     assert shown.changed_keys == ("data.k",)

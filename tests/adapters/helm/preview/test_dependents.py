@@ -40,16 +40,16 @@ def is_refused(stored, current, rendered, **metadata):
     ("stored", "current", "rendered"),
     [("", "a", ""), ("", "", "a"), ("k", "ak", ""), (None, None, "a"), ("", "k", "a")],
 )
-def test_it_is_refused_if_no_other_owner_may_be_left(stored, current, rendered):
+def test_deleting_the_last_owner_of_a_kept_object_is_refused(stored, current, rendered):
     assert is_refused(stored, current, rendered)
 
 
 @pytest.mark.parametrize(
     ("stored", "current", "rendered"), [("", "", ""), ("", "ak", ""), ("a", "a", ""), ("", "a", "k"), ("a", "a", None)]
 )
-def test_it_passes_if_the_object_is_free_has_another_owner_or_is_deleted_too(stored, current, rendered):
+def test_delete_passes_if_dependent_is_unowned_has_another_owner_or_is_deleted(stored, current, rendered):
     assert not is_refused(stored, current, rendered)
 
 
-def test_an_object_that_the_row_forgets_must_stay():
+def test_deleting_the_owner_of_a_forgotten_object_is_refused():
     assert is_refused("", "a", None, annotations=KEEP)

@@ -27,7 +27,9 @@ IMAGE = '{ ? "image": { ? "tag": ,  },  }'
         ('{ ? "secrets": { ? "HIDDEN": ,  },  }', "", False, "secrets"),
     ],
 )
-def test_what_no_values_file_sets_is_named(tmp_path: Path, given: str, file: str, is_helm_3: bool, lost: str) -> None:
+def test_stored_values_missing_from_values_files_are_named(
+    tmp_path: Path, given: str, file: str, is_helm_3: bool, lost: str
+) -> None:
     workplace = world(tmp_path, {}, valuesFiles=["ours.yaml"]).workplace
     (workplace.directory / "ours.yaml").write_text(file)
     start = parse_release(

@@ -41,29 +41,27 @@ def sealed(root: Path, before: list[Tree], after: list[Tree], *found: str, **mor
         ([OLD, hook(OLD)], [NEW, hook(NEW)], [NEW, hook(THIRD)]),
     ],
 )
-def test_a_value_moves_it_and_so_does_the_key(
-    tmp_path: Path, before: list[Tree], one: list[Tree], other: list[Tree]
-) -> None:
+def test_seal_depends_on_values_and_key(tmp_path: Path, before: list[Tree], one: list[Tree], other: list[Tree]) -> None:
     assert len({sealed(tmp_path, before, after, key) for after in (one, other) for key in ("key", "other")}) == 4
 
 
-def test_what_is_not_on_the_row_does_not(tmp_path: Path) -> None:
+def test_seal_ignores_objects_that_are_not_on_the_row(tmp_path: Path) -> None:
     beside = config("b")
     assert sealed(tmp_path, [OLD], [NEW], "key") == sealed(
         tmp_path, [OLD, beside], [beside, NEW, hook(OLD, "test")], "key"
     )
 
 
-def test_a_hook_that_takes_the_place_of_what_is_deleted_counts_and_so_does_the_uid(tmp_path: Path) -> None:
+def test_seal_of_a_delete_covers_its_uid_and_the_replacing_hook(tmp_path: Path) -> None:
     assert len({sealed(tmp_path, [OLD], [hook(it)], "key", uid) for it in (NEW, THIRD) for uid in "12"}) == 4
 
 
-def test_a_guess_of_a_secret_takes_the_uid_of_the_live_one(tmp_path: Path) -> None:
+def test_seal_of_a_secret_is_salted_with_its_live_uid(tmp_path: Path) -> None:
     before, after = ([made("Secret", stringData={"p": value})] for value in ("one", "two"))
     assert sealed(tmp_path, before, after, "key", "1") != sealed(tmp_path, before, after, "key", "2")
 
 
-def test_the_row_of_a_failed_release_covers_all_of_it(tmp_path: Path) -> None:
+def test_seal_of_a_failed_release_covers_all_objects(tmp_path: Path) -> None:
     failed = printed(history((1, "failed")))
     one, other = (
         sealed(tmp_path, [], [it], "key", release=printed(stored(it, state="failed")), history=failed)
@@ -72,7 +70,7 @@ def test_the_row_of_a_failed_release_covers_all_of_it(tmp_path: Path) -> None:
     assert one != other
 
 
-def test_a_repair_covers_what_it_puts_back(tmp_path: Path) -> None:
+def test_seal_of_a_repair_covers_the_restored_values(tmp_path: Path) -> None:
     def repair(tree: Tree) -> str:
         scene = DriftScene(Path(mkdtemp(dir=tmp_path)), release=[tree], ends={LOOKUP: uids("key")})
         scene.moves(OLD, tree, "data.k")
@@ -87,12 +85,12 @@ def test_without_a_key_nothing_is_sealed(tmp_path: Path) -> None:
     assert sealed(tmp_path, [OLD], [NEW], "") == UNSEALED
 
 
-def test_the_key_is_concealed(tmp_path: Path) -> None:
+def test_seal_key_is_masked(tmp_path: Path) -> None:
     scene = PreviewScene(tmp_path, render=printed(manifest(NEW)), live=uids("the-key"))
     assert "the-key" not in repr(scene.run(keep=True))
     assert "conceal the-key" in scene.events
 
 
 @pytest.mark.parametrize("answer", [printed("something"), printed("    {}")])
-def test_an_answer_that_is_none_fails_the_preview(tmp_path: Path, answer: Outcome) -> None:
+def test_unreadable_lookup_output_fails_the_preview(tmp_path: Path, answer: Outcome) -> None:
     assert PreviewScene(tmp_path, render=printed(manifest(NEW)), live=answer).refusal().kind == "unreadable-output"

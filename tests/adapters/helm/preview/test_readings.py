@@ -53,7 +53,7 @@ GET = f"helm get all web --namespace=shop --template={RELEASE_TEMPLATE}"
 RENDERS = "--dry-run=server"
 
 
-def test_a_stack_in_sync_takes_one_render_and_no_key(scene: PreviewScene) -> None:
+def test_stack_in_sync_needs_one_render_and_no_lookup(scene: PreviewScene) -> None:
     assert scene.row().diff.changes == ()
     assert scene.runner.lines == [WHICH, GET, f"{AGAIN} {RENDERS}"]
     assert [event for event in scene.events if not event.startswith("conceal")] == [RELEASE, WHICH, AGAIN]
@@ -69,7 +69,7 @@ def test_version_and_values_files_are_handed_to_the_render(scene: PreviewScene) 
     ]
 
 
-def test_each_runs_in_the_stacks_directory_with_a_private_temporary_directory(scene: PreviewScene) -> None:
+def test_commands_run_in_stack_directory_with_private_tmpdir(scene: PreviewScene) -> None:
     scene.row()
     for command in scene.runner.asked:
         assert command.cwd == scene.root / "stack"
@@ -78,12 +78,12 @@ def test_each_runs_in_the_stacks_directory_with_a_private_temporary_directory(sc
         assert not command.shown
 
 
-def test_that_a_release_is_not_there_is_an_answer_and_no_trouble(scene: PreviewScene) -> None:
+def test_release_not_found_is_an_expected_answer(scene: PreviewScene) -> None:
     scene.row()
     assert scene.runner.asked[1].answers == {MISSING.strip()}
 
 
-def test_what_secrets_hold_is_concealed_before_the_next_command_is_waited_for(scene: PreviewScene) -> None:
+def test_secrets_are_masked_before_waiting_for_the_next_command(scene: PreviewScene) -> None:
     old, new = made("Secret", stringData={"p": "old-one"}), made("Secret", data={"p": "bmV3LW9uZQ=="})
     scene.release, scene.render = printed(stored(old)), printed(manifest(new))
     scene.row()
@@ -91,7 +91,7 @@ def test_what_secrets_hold_is_concealed_before_the_next_command_is_waited_for(sc
     assert scene.events.index(AGAIN) < scene.events.index("conceal new-one") < scene.events.index(LOOKUP)
 
 
-def test_what_the_charts_values_hold_is_concealed_before_anything_is_waited_for(scene: PreviewScene) -> None:
+def test_chart_values_are_masked_before_waiting_for_any_command(scene: PreviewScene) -> None:
     scene.values = "password: of-a-file\n"
     scene.row()
     assert scene.events[0] == "conceal of-a-file"
@@ -103,7 +103,7 @@ def test_what_the_charts_values_hold_is_concealed_before_anything_is_waited_for(
 ONLY_INSTALL, ONLY_UPGRADE = config("of-the-install"), config("of-the-upgrade")
 
 
-def test_what_only_an_install_makes_is_no_change_in_an_older_recording(scene: PreviewScene) -> None:
+def test_install_only_object_is_not_a_change_in_an_old_recording(scene: PreviewScene) -> None:
     scene.which = printed()
     scene.render, scene.again = printed(manifest(OLD, ONLY_INSTALL)), printed(manifest(OLD))
     found = scene.row()
@@ -116,7 +116,7 @@ def test_an_install_that_only_the_plugin_refused_fails_in_an_older_recording(sce
     assert scene.refusal().what == "helm diff upgrade exited with code 1"
 
 
-def test_what_only_an_upgrade_makes_is_one(scene: PreviewScene) -> None:
+def test_upgrade_only_object_is_a_change(scene: PreviewScene) -> None:
     scene.again = printed(manifest(OLD, ONLY_UPGRADE))
     found = scene.row()
     assert [(change.op, change.address) for change in found.diff.changes] == [
@@ -125,7 +125,7 @@ def test_what_only_an_upgrade_makes_is_one(scene: PreviewScene) -> None:
     assert found.notes == ()
 
 
-def test_a_change_takes_no_diff_of_the_plugin(scene: PreviewScene) -> None:
+def test_preview_does_not_run_the_diff_plugin(scene: PreviewScene) -> None:
     scene.render = printed(manifest(NEW))
     assert scene.changes() == ["update ConfigMap/shop/a data.k"]
     assert scene.started == ["version --short", "get all", "template web"]
@@ -140,9 +140,7 @@ def test_a_change_takes_no_diff_of_the_plugin(scene: PreviewScene) -> None:
         ("v4.3.0", exited(MISSING), ""),
     ],
 )
-def test_helm_3_is_asked_to_tell_the_chart_what_the_cluster_can_do(
-    scene: PreviewScene, version: str, release: Outcome, flags: str
-) -> None:
+def test_only_helm_3_renders_with_validate(scene: PreviewScene, version: str, release: Outcome, flags: str) -> None:
     scene.which, scene.release = printed(version), release
     scene.row()
     assert [line for line in scene.runner.lines if line.startswith(f"{RENDER} web")] == [
@@ -150,7 +148,7 @@ def test_helm_3_is_asked_to_tell_the_chart_what_the_cluster_can_do(
     ]
 
 
-def test_what_helm_3_renders_only_without_the_cluster_is_no_change(scene: PreviewScene) -> None:
+def test_difference_from_helm_3_built_in_capabilities_is_not_a_change(scene: PreviewScene) -> None:
     """Tried: ``helm template --dry-run=server`` of Helm 3 has ``.Capabilities`` of its own (v1.20.0 and 57 APIs)."""
     scene.which = printed("v3.18.0")
     scene.render, scene.again = printed(manifest(NEW)), printed(manifest(OLD))
@@ -180,7 +178,7 @@ def test_a_hook_of_the_same_name_is_another_object(scene: PreviewScene, trees: t
     assert scene.row().diff.changes == ()
 
 
-def test_a_release_that_holds_an_object_twice_is_compared_by_its_last(scene: PreviewScene) -> None:
+def test_object_stored_twice_is_compared_by_its_last_copy(scene: PreviewScene) -> None:
     scene.release = printed(stored(NEW, OLD))
     assert scene.row().diff.changes == ()
 
@@ -204,9 +202,7 @@ def test_a_release_that_holds_an_object_twice_is_compared_by_its_last(scene: Pre
     )
 )
 @in_a_scene
-def test_a_command_that_does_not_end_well_is_a_failure(
-    scene: PreviewScene, name: str, outcome: Outcome, kind: Kind
-) -> None:
+def test_failed_command_fails_the_preview(scene: PreviewScene, name: str, outcome: Outcome, kind: Kind) -> None:
     if name == "history":
         scene.release = printed(stored(OLD, state="failed"))
     if name == "live":
@@ -224,7 +220,7 @@ def test_a_command_that_does_not_end_well_is_a_failure(
     )
 )
 @in_a_scene
-def test_an_output_that_is_not_one_is_never_in_sync(scene: PreviewScene, name: str, text: str | bytes) -> None:
+def test_malformed_output_is_never_in_sync(scene: PreviewScene, name: str, text: str | bytes) -> None:
     if name == "history":
         scene.release = [printed(stored(OLD, state="failed")), printed(stored(OLD))]
     setattr(scene, name, printed(text))
@@ -240,7 +236,7 @@ def test_an_output_that_is_not_one_is_never_in_sync(scene: PreviewScene, name: s
         (("render",), "helm template"),
     ],
 )
-def test_which_failure_is_told_and_that_nothing_more_is_waited_for(
+def test_first_failure_is_reported_without_waiting_for_later_commands(
     scene: PreviewScene, failing: tuple[str, ...], what: str
 ) -> None:
     for name in failing:
@@ -250,7 +246,7 @@ def test_which_failure_is_told_and_that_nothing_more_is_waited_for(
     assert waits[-1].startswith(what)
 
 
-def test_a_render_that_is_no_object_names_its_template(scene: PreviewScene) -> None:
+def test_rendered_document_that_is_not_an_object_names_its_template(scene: PreviewScene) -> None:
     scene.render = printed(f"---\n# Source: web/templates/odd.yaml\n- {CANARY}\n")
     assert "the render: web/templates/odd.yaml: expected an object" in scene.refusal().what
 
@@ -261,7 +257,7 @@ KUBE_VERSION = (
 )
 
 
-def test_helm_3_holds_a_charts_kube_version_against_its_own_and_is_told_the_clusters(scene: PreviewScene) -> None:
+def test_helm_3_retries_with_validate_after_kube_version_error(scene: PreviewScene) -> None:
     scene.which = printed()
     scene.render, scene.validated = exited(KUBE_VERSION), printed(manifest(OLD))
     scene.version = printed("v3.18.0")
@@ -282,16 +278,14 @@ def not_in_the_log(command: Command, stderr: str) -> bool:
 
 
 @pytest.mark.parametrize("version", ["v4.3.0", "v3.18.0"])
-def test_a_chart_that_the_cluster_is_too_old_for_fails_and_the_log_has_helms_words(
-    scene: PreviewScene, version: str
-) -> None:
+def test_cluster_too_old_for_the_chart_fails_and_logs_the_error(scene: PreviewScene, version: str) -> None:
     scene.render, scene.which = exited(KUBE_VERSION), printed(version)
     assert "Kubernetes" in scene.refusal().text
     assert ("--validate" in scene.runner.lines[-1]) == (version == "v3.18.0")
     assert not not_in_the_log(scene.runner.asked[-1], KUBE_VERSION)
 
 
-def test_a_name_that_is_left_to_the_cluster_is_told(scene: PreviewScene) -> None:
+def test_object_with_generate_name_is_refused(scene: PreviewScene) -> None:
     unnamed = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"generateName": "run-"}}
     scene.render = printed(manifest(unnamed))
     failure = scene.run()

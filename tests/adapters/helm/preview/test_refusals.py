@@ -33,7 +33,7 @@ def size_refusal(root: Path, files: dict[str, bytes], listed: Outcome | None = N
     return reason.what if reason else ""
 
 
-def test_the_largest_file_is_named(tmp_path: Path) -> None:
+def test_oversized_chart_is_refused_naming_its_largest_file(tmp_path: Path) -> None:
     noise = hashlib.shake_128().digest(900_000)
     assert size_refusal(tmp_path, {"a/b.bin": noise, ".helmignore": b"# a!\n/b.bin\n"}).endswith(
         "the largest is a/b.bin"
@@ -42,17 +42,17 @@ def test_the_largest_file_is_named(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("rule", [b"*.bin", b"a/", b"/a", b" a/b.* \r", b"!c", b"[^c].bin"])
 @pytest.mark.usefixtures("_little_room")
-def test_what_helm_leaves_out_does_not_count(tmp_path: Path, rule: bytes) -> None:
+def test_helmignored_files_do_not_count_towards_the_size(tmp_path: Path, rule: bytes) -> None:
     assert size_refusal(tmp_path, {"a/b.bin": NOISE, ".helmignore": rule}) == ""
 
 
 @pytest.mark.usefixtures("_little_room")
-def test_subcharts_and_what_packs_well_fit(tmp_path: Path) -> None:
+def test_subcharts_and_compressible_files_fit(tmp_path: Path) -> None:
     assert size_refusal(tmp_path, {"charts/a.tgz": NOISE, "a": b"a" * 20_000, "b": NOISE[:7_000]}) == ""
 
 
 @pytest.mark.usefixtures("_little_room")
-def test_a_database_has_room(tmp_path: Path) -> None:
+def test_sql_driver_has_no_size_limit(tmp_path: Path) -> None:
     assert size_refusal(tmp_path / "secrets", {"a": NOISE})
     assert size_refusal(tmp_path / "sql", {"a": NOISE}, exited()) == ""
 
@@ -76,12 +76,12 @@ def told(scene: PreviewScene, version: str, shown: Outcome) -> Preview | Failure
     ("stated", "found"),
     [("1.2.3", "1.2.3"), ("v1.2.3", "1.2.3"), ("1.2.3", "v1.2.3"), ("1.2.3+b.1", "1.2.3+b.1"), ("1.2.3", '"1.2.3"')],
 )
-def test_the_version_that_is_stated_is_taken(scene: PreviewScene, stated: str, found: str) -> None:
+def test_matching_chart_version_is_accepted(scene: PreviewScene, stated: str, found: str) -> None:
     assert isinstance(told(scene, stated, printed(CHART.format(found))), Preview)
     assert scene.runner.lines[2] == f"helm show chart {OCI} --version={stated}"
 
 
-def test_another_one_fails_the_preview(scene: PreviewScene) -> None:
+def test_different_chart_version_fails_the_preview(scene: PreviewScene) -> None:
     found = told(scene, "1.2.3+b", printed(CHART.format("1.2.3")))
     assert isinstance(found, Failure)
     assert found.reason.kind == "preparation-failed"
@@ -91,11 +91,11 @@ def test_another_one_fails_the_preview(scene: PreviewScene) -> None:
 @pytest.mark.parametrize(
     "shown", [exited("Error: no network\n"), printed(""), printed("a: ["), printed("- a"), printed("version: [1]")]
 )
-def test_nothing_is_concluded_where_helm_can_not_tell(scene: PreviewScene, shown: Outcome) -> None:
+def test_version_check_is_skipped_if_helm_shows_no_version(scene: PreviewScene, shown: Outcome) -> None:
     assert isinstance(told(scene, "1.2.3", shown), Preview)
 
 
-def test_a_local_chart_is_the_one_that_is_there(scene: PreviewScene) -> None:
+def test_local_chart_has_no_version_check(scene: PreviewScene) -> None:
     scene.row()
     assert not any("show" in line for line in scene.runner.lines)
 

@@ -35,7 +35,7 @@ def scene(tmp_path: Path) -> PreviewScene:
 # releases
 
 
-def test_a_new_release_is_all_made(scene: PreviewScene) -> None:
+def test_new_release_creates_every_object(scene: PreviewScene) -> None:
     scene.release = exited(MISSING)
     found = scene.row()
     assert found.diff.changes == (Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "create"),)
@@ -43,7 +43,7 @@ def test_a_new_release_is_all_made(scene: PreviewScene) -> None:
     assert scene.started == ["version --short", "get all", "template web"]
 
 
-def test_an_uninstalled_release_is_made_anew(scene: PreviewScene) -> None:
+def test_uninstalled_release_is_installed_again(scene: PreviewScene) -> None:
     scene.release = printed(stored(OLD, state="uninstalled", revision=3))
     found = scene.row()
     assert found.diff.changes == (Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "create"),)
@@ -83,7 +83,7 @@ def test_a_failed_release_is_compared_with_the_deployed_revision(scene: PreviewS
     ]
 
 
-def test_what_only_a_failed_revision_has_is_no_change(scene: PreviewScene) -> None:
+def test_object_change_in_failed_revision_only_is_not_shown(scene: PreviewScene) -> None:
     scene.release = [printed(stored(NEW, state="failed", revision=3)), printed(stored(OLD, revision=2))]
     scene.history = printed(history((2, "deployed"), (3, "failed")))
     found = scene.row()
@@ -107,7 +107,7 @@ def test_a_release_that_is_not_deployed_is_never_in_sync(scene: PreviewScene, st
     assert STATUS in scene.row().diff.changes
 
 
-def test_the_deployed_revision_can_be_gone(scene: PreviewScene) -> None:
+def test_deployed_revision_deleted_during_preview_counts_as_not_installed(scene: PreviewScene) -> None:
     """Someone deletes it between the two commands: then nothing is installed."""
     scene.release = [printed(stored(OLD, state="failed", revision=3)), exited(MISSING)]
     scene.history = printed(history((2, "deployed"), (3, "failed")))
@@ -117,7 +117,7 @@ def test_the_deployed_revision_can_be_gone(scene: PreviewScene) -> None:
 # what stays in the cluster
 
 
-def test_what_helm_leaves_behind_is_forgotten_and_told(scene: PreviewScene) -> None:
+def test_kept_objects_and_dropped_hooks_are_forgotten(scene: PreviewScene) -> None:
     scene.release = printed(stored(OLD, kept(config("k")), hook(config("h")), config("gone")))
     assert scene.changes() == [
         "delete ConfigMap/shop/gone",
@@ -126,7 +126,7 @@ def test_what_helm_leaves_behind_is_forgotten_and_told(scene: PreviewScene) -> N
     ]
 
 
-def test_the_notes_say_why_it_stays(scene: PreviewScene) -> None:
+def test_notes_explain_why_a_forgotten_object_stays(scene: PreviewScene) -> None:
     scene.release = printed(stored(OLD, kept(config("k")), hook(config("h"))))
     of_kept, of_hook = scene.row().notes
     assert of_kept.startswith(
@@ -151,7 +151,7 @@ def test_a_hook_of_another_event_is_only_stored(scene: PreviewScene) -> None:
     assert row.plan.applied == ("ConfigMap/shop/a", "ConfigMap/shop/runs")
 
 
-def test_an_object_that_goes_because_it_becomes_a_hook_is_told(scene: PreviewScene) -> None:
+def test_object_that_becomes_a_hook_is_deleted_with_a_note(scene: PreviewScene) -> None:
     scene.release, scene.render = printed(stored(OLD)), printed(manifest(hook(OLD)))
     row = scene.row()
     assert [(change.op, change.address) for change in row.diff.changes] == [("delete", "ConfigMap/shop/a")]
@@ -165,7 +165,7 @@ def test_a_plan_is_kept_only_when_it_is_asked_for(scene: PreviewScene) -> None:
     assert scene.row().plan is None
 
 
-def test_the_plan_is_of_the_deploys_render_and_of_the_row(scene: PreviewScene) -> None:
+def test_plan_has_the_deploy_render_and_the_row_changes(scene: PreviewScene) -> None:
     only_install = config("of-the-install")
     scene.render, scene.again = printed(manifest(NEW, only_install)), printed(manifest(NEW))
     found = scene.run(keep=True)
@@ -176,14 +176,14 @@ def test_the_plan_is_of_the_deploys_render_and_of_the_row(scene: PreviewScene) -
     assert "two" not in repr(found.plan)
 
 
-def test_the_fingerprint_tells_renders_apart(scene: PreviewScene, tmp_path: Path) -> None:
+def test_fingerprint_differs_between_renders(scene: PreviewScene, tmp_path: Path) -> None:
     other, third = PreviewScene(tmp_path / "other"), PreviewScene(tmp_path / "third")
     third.render = printed(manifest(NEW))
     first = scene.row().fingerprint
     assert first == other.row().fingerprint != third.row().fingerprint
 
 
-def test_the_shape_names_what_is_rendered_in_its_order(scene: PreviewScene) -> None:
+def test_shape_lists_rendered_objects_in_order(scene: PreviewScene) -> None:
     role = made("ClusterRole", "r", "rbac.authorization.k8s.io/v1")
     scene.render = printed(manifest(OLD, role, hook(config("h"))))
     assert scene.row().shape == (
@@ -198,7 +198,7 @@ def test_the_shape_names_what_is_rendered_in_its_order(scene: PreviewScene) -> N
 
 @pytest.mark.parametrize("tree", [config("a", k=CANARY), made("Secret", stringData={"k": CANARY}), made(spec=CANARY)])
 @pytest.mark.parametrize("keep", [False, True])
-def test_no_value_leaves(scene: PreviewScene, tree: Tree, keep: bool) -> None:
+def test_values_stay_out_of_the_preview(scene: PreviewScene, tree: Tree, keep: bool) -> None:
     scene.release = printed(stored(tree), CANARY)
     scene.render = printed(manifest(config("a", k=f"{CANARY}2"), hook(config("h", k=CANARY))), CANARY)
     found = scene.run(keep=keep)
@@ -223,7 +223,7 @@ def test_a_chart_that_renders_nothing_is_not_installed(scene: PreviewScene) -> N
     )
 
 
-def test_what_a_failed_install_never_made_is_created_and_not_deleted(scene: PreviewScene) -> None:
+def test_objects_that_a_failed_install_never_created_are_created_and_not_deleted(scene: PreviewScene) -> None:
     scene.release, scene.history = printed(stored(OLD, config("b"), state="failed")), printed(history((1, "failed")))
     scene.live = cluster(gone=[OLD, config("b")])
     assert scene.changes() == ["create ConfigMap/shop/a", "update Release/shop/web status"]

@@ -61,7 +61,7 @@ def finished(client: HelmClient, first: Tree, *, may_deploy: bool = True) -> Ran
 
 
 @for_all(lambda dice: [first + text_of("abc123", 5)(dice) for first in dice.sample("abc123", 3)], examples=10)
-def test_whatever_is_drawn_the_marked_render_is_the_same(draws: list[str]) -> None:
+def test_marked_render_is_the_same_for_any_random_values(draws: list[str]) -> None:
     first, second, third = ([OLD, login(it), job(f"run-{it}"), job(f"run-{it}x")] for it in draws)
     found = drawn(first, second)
     assert (
@@ -79,25 +79,25 @@ def test_whatever_is_drawn_the_marked_render_is_the_same(draws: list[str]) -> No
         ("db1-migrate-1", "db1-migrate-7", "db1-migrate-7"),
     ]
 )
-def test_a_name_keeps_what_every_draw_has(first: str, second: str, name: str) -> None:
+def test_random_name_keeps_its_stable_prefix(first: str, second: str, name: str) -> None:
     assert drawn([job(first)], [job(second)], 7).manifests == read(job(name))
 
 
 @for_each([[config(drawn_key="one")], [], [OLD, login("a")]])
-def test_drawn_fields_and_objects_get_no_row(second: list[Tree]) -> None:
+def test_random_fields_and_objects_are_refused(second: list[Tree]) -> None:
     found = returns_reason(find_random_values)(read(OLD), read(*second))
     assert isinstance(found, Reason)
     assert (found.detail, "drawn_key" in found.text) == ("random-render", False)
 
 
-def test_a_new_name_of_a_hook_or_a_draw_that_no_upgrade_makes_is_no_change() -> None:
+def test_random_hook_name_and_install_only_value_are_not_changes() -> None:
     first, second, third = ([job(f"run-{it}"), hook(config(k=it), "pre-install"), login(it)] for it in "abc")
     found = drawn(first, second)
     assert found.mark_stored(read(*third)) == [*found.manifests[:2], *read(login("c"))]
     assert found.mark_stored(read(job("backup-c"))) == read(job("backup-c"))
 
 
-def test_the_notes_tell_a_first_draw_from_one_over_a_value_and_name_no_key() -> None:
+def test_notes_distinguish_generated_from_regenerated_and_name_no_key() -> None:
     found = drawn([login("a")], [login("b")])
     (new,), (anew,) = (
         found.notes("install", (), ClusterState()),
@@ -109,7 +109,7 @@ def test_the_notes_tell_a_first_draw_from_one_over_a_value_and_name_no_key() -> 
     assert list(found.notes("upgrade", read(login("c")), gone)) == [anew]
 
 
-def test_a_test_with_a_drawn_name_is_on_no_row(tmp_path: Path) -> None:
+def test_test_hook_with_random_name_is_not_a_change(tmp_path: Path) -> None:
     old, new = (hook(made("Pod", f"test-{it}"), "test,test-success") for it in "ab")
     assert PreviewScene(tmp_path, render=printed(manifest(OLD, new)), release=printed(stored(OLD, old))).changes() == []
 
@@ -128,7 +128,7 @@ def test_a_test_with_a_drawn_name_is_on_no_row(tmp_path: Path) -> None:
         ({TEMPLATE: '{{ "\\' * 50_000 + "{{/*" * 50_000}, False),
     ],
 )
-def test_only_a_chart_that_may_draw_is_rendered_twice(tmp_path: Path, files: dict[str, str], again: bool) -> None:
+def test_only_a_chart_that_may_be_random_is_rendered_twice(tmp_path: Path, files: dict[str, str], again: bool) -> None:
     client = stack(tmp_path, files, login("b"))
     assert not finished(client, login("a"), may_deploy=False).paths
     assert bool(finished(client, login("a")).paths) == again
@@ -137,13 +137,13 @@ def test_only_a_chart_that_may_draw_is_rendered_twice(tmp_path: Path, files: dic
 @pytest.mark.parametrize(
     ("text", "waits"), [("20261225041500", 1), ("2026-12-25T04:15:00Z", 1), ("1798172100", 1), ("2026-12-25", 0)]
 )
-def test_a_chart_from_elsewhere_waits_only_if_it_writes_a_time(tmp_path: Path, text: str, waits: int) -> None:
+def test_remote_chart_waits_a_second_only_if_it_renders_a_timestamp(tmp_path: Path, text: str, waits: int) -> None:
     workplace, waited = world(tmp_path, {RENDER: printed()}, chart="repo/web", version="1.0.0").workplace, list[None]()
     finished(HelmClient.for_stack(replace(workplace, next_second=lambda: waited.append(None))), config(at=text))
     assert len(waited) == waits
 
 
-def test_a_hook_that_is_named_after_the_revision_gets_the_next_one(tmp_path: Path) -> None:
+def test_hook_named_after_the_revision_gets_the_next_revision(tmp_path: Path) -> None:
     release = {"version": 5, "hooks": [{"manifest": json.dumps(job("migrate-5"))}]}
     here = world(tmp_path, {"helm upgrade": printed(json.dumps(release))}, chart="repo/web", version="1.0.0")
     assert finished(HelmClient.for_stack(here.workplace), job("migrate-1")).manifests == read(job("migrate-5"))
@@ -160,7 +160,9 @@ def test_a_hook_that_is_named_after_the_revision_gets_the_next_one(tmp_path: Pat
         (login("c", "root"), "prod.yaml", "host: a", True),
     ],
 )
-def test_all_but_the_draw_has_to_stay(tmp_path: Path, third: Tree, file: str, text: str, moved: bool) -> None:
+def test_deploy_allows_only_random_values_to_differ(
+    tmp_path: Path, third: Tree, file: str, text: str, moved: bool
+) -> None:
     client = stack(tmp_path, {TEMPLATE: DRAWS, "prod.yaml": "host: a"}, login("b"), third)
     found = finished(client, login("a"))
     (client.workplace.directory / file).write_text(text)
@@ -168,7 +170,7 @@ def test_all_but_the_draw_has_to_stay(tmp_path: Path, third: Tree, file: str, te
     assert (failure and failure.moved) == (moved or None)
 
 
-def test_a_package_counts_by_its_files(tmp_path: Path) -> None:
+def test_package_is_digested_by_its_files(tmp_path: Path) -> None:
     client = stack(tmp_path, {"web/charts/db.tgz": ""})
 
     def packed(text: str, at: int) -> str:

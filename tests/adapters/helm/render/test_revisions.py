@@ -35,13 +35,13 @@ def probed(root: Path, first: Tree, *dry_runs: Outcome) -> tuple[RandomValues, l
     return drawn, [command.argv[1] for command in here.runner.asked]
 
 
-def test_a_name_that_hashes_the_revision_is_the_upgrades(tmp_path: Path) -> None:
+def test_name_that_hashes_the_revision_comes_from_the_dry_run(tmp_path: Path) -> None:
     drawn, _ = probed(tmp_path, config("run-ab"), dry_run(config("run-cd")), dry_run(config("run-cd")))
     assert [item.object.name for item in drawn.manifests] == ["run-cd"]
     assert (drawn.revision_dependent, drawn.paths) == (("ConfigMap/shop/run-ab", "ConfigMap/shop/run-cd"), {})
 
 
-def test_a_revision_beside_a_random_value_is_no_random_value(tmp_path: Path) -> None:
+def test_revision_is_not_marked_as_random(tmp_path: Path) -> None:
     first, second, third = (config(number=number, key=key) for number, key in (("r1", "a"), ("r2", "b"), ("r2", "c")))
     drawn, _ = probed(tmp_path, first, dry_run(second), dry_run(third))
     assert drawn.manifests[0].tree["data"] == {"number": "r2", "key": RANDOM_VALUE}
@@ -71,7 +71,7 @@ def test_the_dry_run_replaces_the_second_render_unless_it_fails(
         ("description: status.Revision {{/* .Release.Revision */}} {{ .Values.RevisionLimit }}", False),
     ],
 )
-def test_a_local_chart_is_searched(tmp_path: Path, template: str, names: bool) -> None:
+def test_local_chart_is_searched_for_the_revision(tmp_path: Path, template: str, names: bool) -> None:
     workplace = world(tmp_path, {}).workplace
     (workplace.directory / "web" / "templates").mkdir()
     (workplace.directory / "web" / "templates" / "a.yaml").write_text(template)

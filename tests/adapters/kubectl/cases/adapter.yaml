@@ -1,6 +1,6 @@
 # Cases of test_adapter.py, by the name of the test.
 
-a_version_that_serves:
+supported_version_is_accepted:
 - v1.34.0
 - v1.34.7
 - v1.37.1

@@ -1,6 +1,6 @@
 # Cases of test_commands.py, by the name of the test.
 
-what_kustomize_quotes_of_a_set_that_it_could_not_render_is_left_out_of_the_log:
+text_quoted_by_a_kustomize_error_is_left_out_of_the_log:
 - |-
   error: trouble configuring builtin PatchTransformer with config: `
   patch: |-

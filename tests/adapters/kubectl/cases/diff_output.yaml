@@ -1,6 +1,6 @@
 # Cases of test_diff_output.py, by the name of the test.
 
-the_place_and_what_was_expected_are_named:
+error_names_location_and_expectation:
 - content: "error: it broke\n"
   line: 1
   expected: '''---'''

@@ -1,6 +1,6 @@
 # Cases of test_diff_sides.py, by the name of the test.
 
-sides_that_are_not_what_kubectl_prints:
+yaml_in_other_styles_is_compared_correctly:
 - live: |
     y: 1
     b: 1

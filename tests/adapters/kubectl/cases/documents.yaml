@@ -1,6 +1,6 @@
 # Cases of test_documents.py, by the name of the test.
 
-what_holds_no_object:
+empty_documents_yield_no_objects:
 - ''
 - "\n\n"
 - '# a comment'
@@ -26,7 +26,7 @@ what_holds_no_object:
 - "--- # c\n"
 - "\r\n---\r\n"
 
-what_is_no_yaml_is_refused_with_its_cause:
+invalid_yaml_is_refused_with_its_cause:
 - content: "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n\tk: c4n4ry-v4lue\n"
   line: 5
   cause: a tab
@@ -130,7 +130,7 @@ what_is_no_yaml_is_refused_with_its_cause:
   line: 2
   cause: a control character
 
-lists_that_kubectl_would_not_read_whole:
+list_that_kubectl_would_read_partly_is_refused:
 - content: |
     apiVersion: v1
     kind: List

@@ -51,7 +51,7 @@ WRITTEN_SINCE = {
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_what_the_second_apply_leaves_is_what_the_server_left(case: dict[str, Any]) -> None:
+def test_predicted_migration_matches_the_recorded_result(case: dict[str, Any]) -> None:
     found = recorded(case)
     if found.live.is_secret:
         found = found.restricted_to(find_last_applied_paths(found) | {LAST_APPLIED_PATH})
@@ -62,7 +62,7 @@ def test_what_the_second_apply_leaves_is_what_the_server_left(case: dict[str, An
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_the_dry_run_alone_does_not_show_it(case: dict[str, Any]) -> None:
+def test_dry_run_alone_misses_the_migration(case: dict[str, Any]) -> None:
     assert (
         not set(changed_paths(without_server_fields(case["after"]), without_server_fields(case["merged"])))
         <= WRITTEN_SINCE
@@ -70,12 +70,12 @@ def test_the_dry_run_alone_does_not_show_it(case: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_defaults_are_asked_for_where_there_can_be_some_and_a_secret_is_never_sent(case: dict[str, Any]) -> None:
+def test_defaults_are_probed_only_for_kinds_with_defaults_and_never_for_secrets(case: dict[str, Any]) -> None:
     assert bool(recorded(case).defaultable_paths) is (case["before"]["kind"] in {"Service", "Deployment"})
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_what_was_stated_before_goes_where_no_default_can_be_asked(case: dict[str, Any]) -> None:
+def test_last_applied_paths_are_among_the_released_paths(case: dict[str, Any]) -> None:
     found = recorded(case)
     stated = find_last_applied_paths(found)
     assert stated <= found.released_paths
@@ -110,20 +110,20 @@ def doomed(found: LiveObject, stated: Manifest, manager: str = OWN) -> set[str]:
     )
 
 
-def test_what_a_client_side_apply_holds_and_the_manifest_does_not_state_goes() -> None:
+def test_client_side_field_missing_from_the_manifest_is_removed() -> None:
     assert doomed(client_side(a="1", b="2"), manifest(data={"a": "1"})) >= {"data.b"}
     assert "data.a" not in doomed(client_side(a="1", b="2"), manifest(data={"a": "1"}))
 
 
 @pytest.mark.parametrize(("manager", "stays"), [(OWN, True), ("mine", False)])
-def test_the_last_applied_annotation_stays_under_kubectls_own_name(manager: str, stays: bool) -> None:
+def test_last_applied_annotation_stays_for_the_default_field_manager(manager: str, stays: bool) -> None:
     item = find_migration(client_side(a="1"), manifest(data={"a": "1"}), manager)
     assert item is not None
     left = predict_migrated_tree(item, item.live.tree, MISSING)
     assert (LAST_APPLIED in left["metadata"].get("annotations", {})) is stays
 
 
-def test_a_long_keyed_list_is_not_searched_for_each_pair_of_its_items() -> None:
+def test_long_keyed_list_is_not_compared_pairwise() -> None:
     env = [{"name": f"N{number}", "value": "1"} for number in range(300)]
     held: dict[str, Any] = {f'k:{{"name":"{one["name"]}"}}': {".": {}, "f:name": {}, "f:value": {}} for one in env}
     found = live(env=env, metadata=owned_by(entry(CLIENT_SIDE, {**fields(), "f:env": held})))
@@ -137,7 +137,7 @@ def test_a_client_that_applied_under_another_name_migrates_too() -> None:
     assert "data.b" in doomed(client_side(manager="before-first-apply", a="1", b="2"), manifest(data={"a": "1"}))
 
 
-def test_an_entry_that_does_not_own_the_annotation_stays() -> None:
+def test_entry_without_the_last_applied_annotation_is_not_migrated() -> None:
     bare = live(data={"a": "1"}, metadata=owned_by(entry(CLIENT_SIDE, {"f:data": {"f:a": {}}})))
     assert find_migration(bare, manifest(), OWN) is None
     applied_already = live(data={"a": "1"}, metadata=owned_by(applied(fields(a="1"))))
@@ -145,28 +145,28 @@ def test_an_entry_that_does_not_own_the_annotation_stays() -> None:
     assert find_migration(live(), manifest(), OWN) is None
 
 
-def test_what_someone_else_holds_stays() -> None:
+def test_field_owned_by_another_manager_stays() -> None:
     other = entry("other", {"f:data": {"f:b": {}}})
     assert "data.b" not in doomed(client_side(other, a="1", b="2"), manifest(data={"a": "1"}))
 
 
-def test_what_the_own_apply_holds_and_the_manifest_no_longer_states_goes() -> None:
+def test_own_field_dropped_from_the_manifest_is_removed() -> None:
     own = applied({"f:data": {"f:b": {}}})
     assert "data.b" in doomed(client_side(own, a="1", b="2"), manifest(data={"a": "1"}))
 
 
-def test_null_is_not_stated() -> None:
+def test_null_field_counts_as_dropped() -> None:
     assert "data.b" in doomed(client_side(a="1", b="2"), manifest(data={"a": "1", "b": None}))
 
 
-def test_string_data_states_the_data_of_a_secret() -> None:
+def test_string_data_keeps_the_data_key_of_a_secret() -> None:
     found = client_side(a="MQ==", b="Mg==")
     secret = LiveObject({**found.tree, "kind": "Secret", "type": "Opaque"})
     assert doomed(secret, manifest("Secret", stringData={"a": "1"})) >= {"data.b"}
     assert doomed(secret, manifest("Secret", stringData={"a": "1"})).isdisjoint({"data.a", "type"})
 
 
-def test_an_annotation_that_cannot_be_read_leaves_every_doomed_path_in() -> None:
+def test_unreadable_annotation_falls_back_to_all_released_paths() -> None:
     found = client_side(a="1", b="2")
     for written in ("{", "[]", "null", 5, None):
         annotated = {**found.metadata, "annotations": {LAST_APPLIED: written}}
@@ -175,7 +175,7 @@ def test_an_annotation_that_cannot_be_read_leaves_every_doomed_path_in() -> None
         assert find_last_applied_paths(item) == item.released_paths
 
 
-def test_managed_fields_of_no_known_shape_are_refused() -> None:
+def test_malformed_managed_fields_are_refused() -> None:
     with pytest.raises(UnreadableFields):
         find_migration(client_side(entry("x", {"?": {}}), a="1"), manifest(), OWN)
 
@@ -183,7 +183,7 @@ def test_managed_fields_of_no_known_shape_are_refused() -> None:
 # what is asked for
 
 
-def test_the_label_of_a_namespace_with_its_name_stays() -> None:
+def test_namespace_keeps_its_name_label() -> None:
     labels = {"f:labels": {".": {}, "f:a": {}, "f:kubernetes.io/metadata.name": {}}}
     held = entry(CLIENT_SIDE, {"f:metadata": {**fields()["f:metadata"], **labels}})
     named = {"kubernetes.io/metadata.name": "a"}
@@ -198,7 +198,7 @@ def test_the_label_of_a_namespace_with_its_name_stays() -> None:
 @pytest.mark.parametrize(
     ("given", "left"), [({"clusterIP": "10.0.0.9"}, {"clusterIP": "None"}), ({"type": "ExternalName"}, {})]
 )
-def test_a_service_keeps_what_it_was_given_while_it_needs_one(given: dict[str, Any], left: dict[str, Any]) -> None:
+def test_service_keeps_its_cluster_ip_while_it_needs_one(given: dict[str, Any], left: dict[str, Any]) -> None:
     held = entry(CLIENT_SIDE, {**fields(), "f:spec": {"f:clusterIP": {}}})
     metadata = owned_by(held, annotations={LAST_APPLIED: "{}"})
     found = live("Service", metadata=metadata, spec={"clusterIP": "None", "ports": []})
@@ -207,7 +207,7 @@ def test_a_service_keeps_what_it_was_given_while_it_needs_one(given: dict[str, A
     assert predict_migrated_tree(item, found.tree, {"spec": given})["spec"] == {**left, "ports": []}
 
 
-def test_a_migration_shows_nothing_it_holds() -> None:
+def test_values_stay_out_of_the_repr() -> None:
     item = find_migration(client_side(gone=CANARY), manifest(data={"k": CANARY}), OWN)
     assert CANARY not in repr(item)
 
@@ -234,21 +234,21 @@ def left_of(merged: dict[str, Any], *, taken_out: bool) -> Any:
     return predict_migrated_tree(found, {**before.tree, **merged}, MISSING)
 
 
-def test_a_template_that_the_migration_changes_counts_once_more() -> None:
+def test_changed_daemon_set_template_increments_the_generation() -> None:
     left = left_of(daemon_set("4", "c"), taken_out=True)
 
     assert left["metadata"]["annotations"]["deprecated.daemonset.template.generation"] == "5"
     assert left["spec"]["template"]["metadata"]["labels"] == {"app": "a"}
 
 
-def test_a_template_that_stays_counts_no_more() -> None:
+def test_unchanged_daemon_set_template_keeps_the_generation() -> None:
     left = left_of(daemon_set("4", "c"), taken_out=False)
 
     assert left["metadata"]["annotations"]["deprecated.daemonset.template.generation"] == "4"
 
 
 @pytest.mark.parametrize("count", [None, "many", ""])
-def test_a_count_that_is_no_number_stays_as_it_is(count: str | None) -> None:
+def test_non_numeric_generation_is_unchanged(count: str | None) -> None:
     left = left_of(daemon_set(count, "c"), taken_out=True)
 
     assert left["metadata"]["annotations"].get("deprecated.daemonset.template.generation") == count

@@ -33,7 +33,7 @@ def previewed(tmp_path: Path, equal: str) -> Preview | Failure:
     return preview_stack(place, keep=False)
 
 
-def test_an_equal_part_of_a_diff_that_cannot_be_read_fails_the_preview(tmp_path: Path) -> None:
+def test_unreadable_unchanged_part_of_the_diff_fails_the_preview(tmp_path: Path) -> None:
     result = previewed(tmp_path, f"data: !odd {{old: {CANARY}}}")
 
     assert isinstance(result, Failure)
@@ -41,7 +41,7 @@ def test_an_equal_part_of_a_diff_that_cannot_be_read_fails_the_preview(tmp_path:
     assert CANARY not in f"{result!r} {result.reason.text}"
 
 
-def test_one_that_can_be_read_shows_what_goes(tmp_path: Path) -> None:
+def test_readable_unchanged_part_of_the_diff_reveals_removed_fields(tmp_path: Path) -> None:
     result = previewed(tmp_path, f'data: {{old: "{CANARY}"}}')
 
     assert isinstance(result, Preview)

@@ -53,7 +53,7 @@ def refusal(content: str | bytes) -> UnreadableDiff:
 
 
 @for_all(some(object_pairs, 15, 5), examples=3)
-def test_objects_read_back_whole(pairs: list[tuple[dict[str, Any] | None, dict[str, Any] | None]]) -> None:
+def test_objects_round_trip(pairs: list[tuple[dict[str, Any] | None, dict[str, Any] | None]]) -> None:
     texts = [tuple("" if side is None else dump(side) for side in pair) for pair in pairs]
     differing = [(pair, text) for pair, text in zip(pairs, texts, strict=True) if text[0] != text[1]]
     read = parse_diff(diffed([(text[0], text[1]) for _pair, text in differing]))
@@ -65,7 +65,7 @@ def test_objects_read_back_whole(pairs: list[tuple[dict[str, Any] | None, dict[s
         assert (found.live is None, found.merged is None) == (live is None, merged is None)
 
 
-def test_lines_of_an_object_that_look_like_lines_of_a_diff_are_lines_of_the_object() -> None:
+def test_strings_that_look_like_diff_lines_are_preserved() -> None:
     pairs = [
         [
             {"apiVersion": "v1", "data": {"a": value, "k": text}, "kind": "C", "metadata": {"name": "a"}}
@@ -79,7 +79,7 @@ def test_lines_of_an_object_that_look_like_lines_of_a_diff_are_lines_of_the_obje
 
 
 @for_each(["--- a", "+++ b", "diff a b", "@@ -1 +1 @@", "-- a", "++ b", "\\ No newline at end of file", ""])
-def test_such_a_line_may_come_go_and_stay(line: str) -> None:
+def test_diff_like_line_can_be_added_removed_or_unchanged(line: str) -> None:
     without, with_line = config_map("|\n    x\n"), config_map(f"|\n    x\n    {line}\n")
     pairs = [(without, with_line), (with_line, without), (with_line, with_line.replace("name: a", "name: a\n  uid: u"))]
     assert [(found.live, found.merged) for found in hunks(diffed(pairs).decode())] == pairs
@@ -152,7 +152,7 @@ def test_a_marker_of_no_newline_may_follow_each_side() -> None:
     assert [found.number for found in hunks(diffed([("a: 1", "a: 2\n"), ("b: 1\n", "b: 2")]).decode())] == [1, 2]
 
 
-def test_the_marker_may_be_of_any_language() -> None:
+def test_no_newline_marker_may_be_in_any_language() -> None:
     content = (
         HEAD + "@@ -1 +1 @@\n-a: 1\n\\ Kein Zeilenumbruch am Dateiende.\n+a: 2\n\\ Kein Zeilenumbruch am Dateiende.\n"
     )
@@ -162,30 +162,30 @@ def test_the_marker_may_be_of_any_language() -> None:
 # output that cannot be read
 
 
-@for_each(CASES["the_place_and_what_was_expected_are_named"])
-def test_the_place_and_what_was_expected_are_named(content: str, line: int, expected: str) -> None:
+@for_each(CASES["error_names_location_and_expectation"])
+def test_error_names_location_and_expectation(content: str, line: int, expected: str) -> None:
     with pytest.raises(UnreadableDiff) as caught:
         hunks(content)
     assert caught.value.place == f"object {1 if line < 7 or 'line of' in expected else 2} of the diff, line {line}"
     assert expected in caught.value.expected
 
 
-def test_the_second_object_is_counted() -> None:
+def test_error_names_the_number_of_the_object() -> None:
     good = HEAD + hunk(config_map(), config_map("w"))
     assert refusal(good + "nonsense\n").place.startswith("object 2 of the diff, line ")
     assert refusal(good + HEAD + hunk("a: [\n", "a: 1\n")).place.startswith("object 2 of the diff")
 
 
-def test_cut_output_is_never_taken_for_whole() -> None:
+def test_truncated_output_is_refused() -> None:
     whole = HEAD + hunk(config_map(), config_map("w"))
     assert all(refusal(whole[:end]) for end in range(1, len(whole) - 1))
 
 
-def test_bytes_that_are_no_utf_8_are_refused() -> None:
+def test_invalid_utf_8_is_refused() -> None:
     assert refusal(b"diff \xff").expected == "UTF-8"
 
 
-def test_a_refusal_never_holds_what_was_found() -> None:
+def test_error_never_quotes_the_output() -> None:
     texts = [
         f"{CANARY}\n",
         HEAD + f"@@ -1 +1 @@\n{CANARY}\n",
@@ -199,7 +199,7 @@ def test_a_refusal_never_holds_what_was_found() -> None:
         assert CANARY not in f"{error!r} {error} {error.place} {error.expected}"
 
 
-def test_neither_a_hunk_nor_an_object_shows_what_it_holds() -> None:
+def test_values_stay_out_of_reprs() -> None:
     content = HEAD + hunk(config_map(CANARY), config_map())
     assert CANARY not in f"{hunks(content)!r} {parse_diff(content.encode())!r}"
 
@@ -224,7 +224,7 @@ def test_sides_of_two_resource_versions_are_a_race() -> None:
 @pytest.mark.parametrize(
     ("equal", "expected"), [("a: \x01", "printable characters"), ("a: [", "YAML"), ("a: !b c", "no tag")]
 )
-def test_a_part_that_both_sides_have_and_that_is_no_yaml_is_refused_when_it_is_read(equal: str, expected: str) -> None:
+def test_invalid_yaml_in_unchanged_part_is_refused_on_full_parse(equal: str, expected: str) -> None:
     live, merged = (f"{config_map()}x:\n  {equal}\nz: {side}\n" for side in "ab")
     (found,) = parse_diff(diffed([(live, merged)]))
     with pytest.raises(UnreadableDiff) as error:
@@ -232,7 +232,7 @@ def test_a_part_that_both_sides_have_and_that_is_no_yaml_is_refused_when_it_is_r
     assert error.value.expected == expected
 
 
-def test_the_diff_of_busybox_is_read_though_it_has_no_line_of_its_own_for_a_file() -> None:
+def test_busybox_diff_without_file_header_is_parsed() -> None:
     changed, new = parse_diff((Path(__file__).parent / "busybox-diff.txt").read_bytes())
     assert [side["data"] for side in changed.full_trees()] == [{"k": "v2"}, {"k": "CANARY"}]
     assert (new.live, new.subject.name) == (None, "bb3")

@@ -30,12 +30,12 @@ def told_apart(live: str, merged: str) -> None:
 
 
 @for_all(pairs, examples=60)
-def test_what_differs_is_what_differs_between_the_whole_trees(pair: tuple[dict[str, Any], dict[str, Any]]) -> None:
+def test_reduced_sides_differ_like_the_full_trees(pair: tuple[dict[str, Any], dict[str, Any]]) -> None:
     told_apart(dump(pair[0]), dump(pair[1]))
 
 
 @for_all(bare_objects)
-def test_an_object_is_the_same_object_and_keeps_its_managed_fields(tree: dict[str, Any]) -> None:
+def test_reduced_sides_keep_identity_and_managed_fields(tree: dict[str, Any]) -> None:
     tree["metadata"]["managedFields"] = [{"manager": "m", "fieldsV1": {"f:a": {}}}]
     live, merged = load_sides(dump({**tree, "spec": {"a": 1, "b": 2}}), dump({**tree, "spec": {"a": 2, "b": 2}}))
     assert (live["spec"], merged["spec"]) == ({"a": 1}, {"a": 2})
@@ -46,7 +46,7 @@ def test_an_object_is_the_same_object_and_keeps_its_managed_fields(tree: dict[st
 
 
 @for_each(HOSTILE_TEXTS)
-def test_hostile_texts_that_stay_that_change_and_that_are_keys(text: str) -> None:
+def test_hostile_strings_are_compared_correctly_as_values_and_keys(text: str) -> None:
     both = {"a": text, "b": 1, "c": {"d": text, "e": [text, {"f": text}]}, text: {"z": text}}
     told_apart(dump(both), dump({**both, "b": 2}))
     told_apart(dump(both), dump({**both, "a": f"{text}x", "c": {"d": f"{text}y", "e": [text, {"f": f"{text}z"}]}}))
@@ -54,7 +54,7 @@ def test_hostile_texts_that_stay_that_change_and_that_are_keys(text: str) -> Non
     told_apart(dump(both), dump({"b": 1}))
 
 
-def test_a_list_that_differs_anywhere_is_there_whole() -> None:
+def test_changed_list_is_kept_whole() -> None:
     env = [{"name": "A", "value": "1"}, {"name": "B", "value": "2"}]
     spec = {"replicas": 1, "other": {"k": "v"}, "env": env}
     live, merged = load_sides(dump({"spec": spec}), dump({"spec": {**spec, "env": env[1:]}}))
@@ -62,7 +62,7 @@ def test_a_list_that_differs_anywhere_is_there_whole() -> None:
     assert merged == {"spec": {"env": env[1:]}}
 
 
-def test_a_side_that_is_not_there() -> None:
+def test_missing_side_is_none() -> None:
     tree = dump({"a": 1})
     for nothing in ("", "null\n"):
         assert load_sides(nothing, tree) == (None, {"a": 1})
@@ -70,15 +70,15 @@ def test_a_side_that_is_not_there() -> None:
     assert load_sides("null\n", "null\n") == (None, None)
 
 
-@for_each(CASES["sides_that_are_not_what_kubectl_prints"])
-def test_sides_that_are_not_what_kubectl_prints(live: str, merged: str) -> None:
+@for_each(CASES["yaml_in_other_styles_is_compared_correctly"])
+def test_yaml_in_other_styles_is_compared_correctly(live: str, merged: str) -> None:
     told_apart(live, merged)
     told_apart(merged, live)
     told_apart(live, live)
 
 
 @for_each(["a: [\n", "a: &x 1\nb: *x\n", "a: !!str 1\n", "a: .inf\n", "a: 1\n---\nb: 1\n", "a:\n\t- b\n"])
-def test_what_cannot_be_read_on_one_side_alone_is_refused(text: str) -> None:
+def test_invalid_yaml_on_one_side_is_refused(text: str) -> None:
     for sides in ((text, "b: 1\n"), ("b: 1\n", text)):
         with pytest.raises(UnreadableYAML):
             load_sides(*sides)
@@ -88,7 +88,7 @@ sides = some(one_of(*CASES["lines"]), 5)
 
 
 @for_all(sides, sides, sides, one_of("", "\n"), examples=200)
-def test_any_lines_are_told_apart_as_they_are_alone_or_refused(
+def test_arbitrary_lines_compare_like_full_trees_or_are_refused(
     common: list[str], live: list[str], merged: list[str], ending: str
 ) -> None:
     texts = ["\n".join(common + side) + ending for side in (live, merged)]

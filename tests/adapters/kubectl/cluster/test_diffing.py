@@ -22,7 +22,7 @@ def read(content: str) -> list[str]:
     return [document.text for document in split_documents("the set", content) if document.separator]
 
 
-def test_documents_go_to_the_parts_in_turn_as_they_stand() -> None:
+def test_documents_are_split_round_robin_unchanged() -> None:
     assert split_round_robin(SET, 2) == ["---\n# first\na: 1\n---\na: 3\n", "---\na: 2\n---\n# nothing\n"]
 
 
@@ -30,18 +30,18 @@ def test_no_part_is_empty() -> None:
     assert len(split_round_robin(SET, 64)) == 3
 
 
-def test_what_looks_like_nothing_is_in_a_part_all_the_same() -> None:
+def test_comment_only_documents_are_kept() -> None:
     assert split_round_robin("# c\n--- # d\n", 2) == ["---\n# c\n--- # d\n"]
 
 
 @for_all(some(builds(lambda text: text.replace("---", "-"), text_of("ab: -#{}\"'\n\r\t|é", 12, 1)), 8), between(1, 9))
-def test_together_the_parts_are_the_set(texts: list[str], count: int) -> None:
+def test_parts_add_up_to_the_whole_set(texts: list[str], count: int) -> None:
     content = "".join(f"---\n{text}\n" for text in texts)
     assert sorted(found for part in split_round_robin(content, count) for found in read(part)) == sorted(read(content))
     assert "".join(split_in_order(content, count)) == content
 
 
-def test_pieces_keep_the_order_and_each_holds_an_object() -> None:
+def test_ordered_split_keeps_order_with_an_object_in_each_part() -> None:
     assert split_in_order(f"# c\n---\n{SET}", 2) == [
         "---\n# c\n---\n# first\na: 1\n",
         "---\na: 2\n---\n# nothing\n---\na: 3\n",
@@ -101,7 +101,7 @@ def of(objects: int, runner: Diffs, private: Path, requests: int = 32, **options
         (3, 1, {"concurrency": 3}, 3),
     ],
 )
-def test_the_size_of_the_set_and_its_share_decide_unless_the_options_do(
+def test_number_of_parts_follows_set_size_request_share_and_options(
     tmp_path: Path, objects: int, requests: int, options: dict[str, int], files: int
 ) -> None:
     runner = Diffs()
@@ -109,7 +109,7 @@ def test_the_size_of_the_set_and_its_share_decide_unless_the_options_do(
     assert runner.asked == [(files, objects)]
 
 
-def test_the_parts_are_private_and_there_only_as_long_as_they_are_asked_about(tmp_path: Path) -> None:
+def test_part_files_are_private_and_removed_afterwards(tmp_path: Path) -> None:
     runner = Diffs()
     with pytest.raises(KeyError), diffing.start_diff(of(8, runner, tmp_path), Commands.diff):
         raise KeyError
@@ -132,13 +132,13 @@ def test_the_error_is_that_of_the_first_refused_object_and_is_logged_once(
 
 
 @pytest.mark.parametrize("objects", [20, 100])
-def test_what_fails_only_side_by_side_passes_one_by_one(tmp_path: Path, objects: int) -> None:
+def test_failed_concurrent_diff_is_retried_serially(tmp_path: Path, objects: int) -> None:
     runner = Diffs(crowded=Outcome("exited", 2, b"", "Error from server (TooManyRequests): later"))
     assert diffing.run_diff(of(objects, runner, tmp_path), Commands.diff).stdout == b"differs"
     assert (runner.asked[-1], runner.logged) == ((1, objects), [])
 
 
-def test_a_conflict_is_taken_again_only_for_a_caller_that_reports_it(tmp_path: Path) -> None:
+def test_conflict_is_retried_unless_the_caller_accepts_it(tmp_path: Path) -> None:
     runner = Diffs(crowded=Outcome("exited", 2, b"", CONFLICT))
     assert diffing.run_diff(of(20, runner, tmp_path), Commands.diff, accept_conflict=True).stderr == CONFLICT
     assert len(runner.asked) == 1
@@ -146,20 +146,20 @@ def test_a_conflict_is_taken_again_only_for_a_caller_that_reports_it(tmp_path: P
 
 
 @pytest.mark.parametrize("outcome", [Outcome("timed-out", 130), Outcome("exited", 2, b"shown by a diff program")])
-def test_a_diff_that_ran_out_of_time_or_has_printed_is_not_taken_again(tmp_path: Path, outcome: Outcome) -> None:
+def test_diff_that_timed_out_or_printed_output_is_not_retried(tmp_path: Path, outcome: Outcome) -> None:
     runner = Diffs(crowded=outcome)
     assert diffing.run_diff(of(20, runner, tmp_path), Commands.diff) == outcome
     assert len(runner.asked) == 1
 
 
-def test_the_parts_are_not_waited_for_where_the_read_beside_them_got_no_answer(tmp_path: Path) -> None:
+def test_parts_are_not_awaited_if_the_concurrent_read_failed(tmp_path: Path) -> None:
     runner, failure = Diffs({99}, crowded=Outcome("timed-out")), Reason("tool-error", "unreachable", "Look.")
     with diffing.start_diff(of(100, runner, tmp_path), Commands.diff) as diff:
         outcome = diff.wait(read_error=failure)
     assert (outcome.stderr, runner.asked) == ("error: 99", [(16, 100), (1, 100)])
 
 
-def test_a_recording_holds_no_second_diff(tmp_path: Path) -> None:
+def test_failed_diff_is_not_repeated_for_a_recording(tmp_path: Path) -> None:
     runner = Diffs({1, 2})
     assert diffing.run_diff(of(3, runner, tmp_path, 1, concurrency=3), Commands.diff).stderr == "error: 2"
     assert runner.asked == [(3, 3)]

@@ -27,7 +27,7 @@ def addresses(found: list[LiveObject]) -> list[str]:
 
 
 @pytest.mark.parametrize("output", [b"", b"\n", b"  \n\t"])
-def test_nothing_is_no_object(output: bytes) -> None:
+def test_empty_output_has_no_objects(output: bytes) -> None:
     assert parse_objects(output, PLACE) == []
 
 
@@ -38,7 +38,7 @@ def test_one_object_and_a_list_are_read() -> None:
     assert parse_objects(json.dumps({**listed, "items": []}).encode(), PLACE) == []
 
 
-def test_numbers_are_as_in_yaml() -> None:
+def test_numbers_are_parsed_as_in_yaml() -> None:
     output = json.dumps(tree(spec={"a": 1})).replace('"a": 1', '"a": 1.0, "b": 1.50, "c": 9007199254740993, "d": 1e20')
     found = parse_objects(output.encode(), PLACE)
     assert isinstance(found, list)
@@ -62,7 +62,7 @@ def test_numbers_are_as_in_yaml() -> None:
         '{"apiVersion": "v1", "kind": "A", "metadata": {"name": "a"}, "x": NaN}',
     ]
 )
-def test_output_that_is_no_object_is_refused_with_its_place_and_without_what_was_found(output: str) -> None:
+def test_invalid_output_is_refused_with_location_and_without_quoting_it(output: str) -> None:
     with pytest.raises(StepFailed) as caught:
         parse_objects(output.encode(), PLACE)
     reason = caught.value.reason
@@ -71,13 +71,13 @@ def test_output_that_is_no_object_is_refused_with_its_place_and_without_what_was
     assert CANARY not in f"{reason!r} {reason.text}"
 
 
-def test_bytes_that_are_no_utf_8_do_not_break_the_reading() -> None:
+def test_invalid_utf_8_is_tolerated() -> None:
     output = json.dumps(tree(data={"k": "X"})).encode().replace(b"X", b"\xff")
     assert addresses(parse_objects(output, PLACE)) == ["ConfigMap/t/a"]
 
 
 @for_all(objects)
-def test_what_is_printed_reads_back(printed: dict[str, Any]) -> None:
+def test_objects_round_trip(printed: dict[str, Any]) -> None:
     def plain(node: Any) -> Any:
         if isinstance(node, dict):
             return {key: plain(child) for key, child in node.items()}
@@ -98,14 +98,14 @@ def test_a_stream_of_objects_is_read_one_after_the_other() -> None:
     assert addresses(parse_object_stream(output.encode())) == ["ConfigMap/t/a", "ConfigMap/t/b", "ConfigMap/t/c"]
 
 
-def test_a_list_in_a_stream_is_its_items() -> None:
+def test_list_in_a_stream_is_flattened() -> None:
     output = json.dumps({"kind": "List", "items": [tree("a"), tree("b")]}) + json.dumps(tree("c"))
     assert len(parse_object_stream(output.encode())) == 3
     assert len(parse_object_stream(b'{"items": 5}{"items": null}[]5"x"')) == 2
 
 
 @for_each(["", "\n", "{", '{"a"', "error", "[1]x", "\xff"])
-def test_a_stream_is_read_as_far_as_it_goes(rest: str) -> None:
+def test_stream_is_parsed_up_to_the_first_error(rest: str) -> None:
     assert len(parse_object_stream(f"{json.dumps(tree())}\n{rest}".encode("latin-1"))) == 1
     assert parse_object_stream(b"") == []
 
@@ -122,5 +122,5 @@ def test_a_stream_is_read_as_far_as_it_goes(rest: str) -> None:
         ("not-started", None, False),
     ]
 )
-def test_only_an_exit_with_0_is_an_answer(ended: End, code: int | None, well: bool) -> None:
+def test_only_exit_code_0_is_success(ended: End, code: int | None, well: bool) -> None:
     assert succeeded(Outcome(ended, code)) is well

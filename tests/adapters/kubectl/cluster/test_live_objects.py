@@ -79,7 +79,7 @@ def test_a_small_set_is_read_from_its_own_file_with_one_command(tmp_path: Path) 
     assert len(cluster.asked) == 1
 
 
-def test_many_of_one_kind_are_listed_and_those_of_the_set_picked_out(tmp_path: Path) -> None:
+def test_many_objects_of_one_kind_are_listed_and_filtered(tmp_path: Path) -> None:
     there = [live(name="n-0"), live(name="n-1"), live(name="stranger"), live("Deployment", "n-2", version="apps/v1")]
     cluster = Cluster(lists=objects(*there))
     assert read(tmp_path, cluster, many()) == ["ConfigMap/t/n-0", "ConfigMap/t/n-1"]
@@ -87,7 +87,7 @@ def test_many_of_one_kind_are_listed_and_those_of_the_set_picked_out(tmp_path: P
     assert len(cluster.asked) == 2  # the list and the key
 
 
-def test_a_list_is_asked_for_in_the_namespace_that_is_written(tmp_path: Path) -> None:
+def test_list_uses_the_namespace_of_the_manifests(tmp_path: Path) -> None:
     cluster = Cluster()
     read(tmp_path, cluster, [*many(namespace="u"), *many("Deployment", namespace="u", version="apps/v1"), *many()])
     assert cluster.lists_asked() == [
@@ -96,7 +96,7 @@ def test_a_list_is_asked_for_in_the_namespace_that_is_written(tmp_path: Path) ->
     ]
 
 
-def test_the_others_are_read_by_their_names(tmp_path: Path) -> None:
+def test_unlisted_objects_are_read_by_name(tmp_path: Path) -> None:
     cluster = Cluster(lists=objects(live(name="n-0")), alone=objects(live("Namespace", "t", None)))
     mixed = [*many(), manifest("Namespace", "t"), manifest("Namespace", "u", "v")]
     assert read(tmp_path, cluster, mixed) == ["ConfigMap/t/n-0", "Namespace/t"]
@@ -110,36 +110,36 @@ def test_secrets_are_never_listed(tmp_path: Path) -> None:
     assert len(cluster.named) == MIN_OBJECTS_TO_LIST
 
 
-def test_a_set_that_is_asked_about_side_by_side_is_listed_sooner() -> None:
+def test_concurrency_lowers_the_threshold_for_listing() -> None:
     manifests = tuple(many(count=MIN_OBJECTS_TO_LIST // 8))
     assert select_objects_to_list(manifests) == {}
     assert select_objects_to_list(manifests, 8) == {None: list(manifests)}
     assert select_objects_to_list(manifests[:1], 64) == {}
 
 
-def test_a_secret_of_another_group_is_any_kind() -> None:
+def test_secret_kind_of_another_group_may_be_listed() -> None:
     assert len(select_objects_to_list(many("Secret", version="vault.example.com/v1"))[None]) == MIN_OBJECTS_TO_LIST
 
 
 @for_each(["--all", "a,b", "a b", "Pod/x", "K\n"])
-def test_what_could_be_a_flag_or_another_kind_is_never_on_a_command_line(kind: str) -> None:
+def test_kind_that_could_be_misread_as_an_argument_is_not_listed(kind: str) -> None:
     assert select_objects_to_list(tuple(many(kind))) == {}
 
 
 @for_each(["", "v1,pods", "e.com/v1,secrets", "E.com/v1", "v1/../v2", "e.com/v1\n"])
-def test_nor_is_a_strange_version(version: str) -> None:
+def test_unusual_api_version_is_not_listed(version: str) -> None:
     assert select_objects_to_list(tuple(many(version=version))) == {}
 
 
 @pytest.mark.parametrize(
     "refused", [DENIED, Outcome("exited", 0, b"{"), Outcome("too-large", -9), Outcome("exited", 0, b'{"items": [1]}')]
 )
-def test_where_a_list_is_refused_the_whole_set_is_read(tmp_path: Path, refused: Outcome) -> None:
+def test_refused_list_falls_back_to_reading_the_whole_set(tmp_path: Path, refused: Outcome) -> None:
     cluster = Cluster(lists=refused, whole=objects(live(name="n-1"), live("Namespace", "t", None)))
     assert read(tmp_path, cluster, [*many(), manifest("Namespace", "t")]) == ["ConfigMap/t/n-1", "Namespace/t"]
 
 
-def test_a_refused_list_is_no_failure_and_the_read_that_stands_in_may_be_one(tmp_path: Path) -> None:
+def test_failure_of_the_fallback_read_is_reported(tmp_path: Path) -> None:
     failure = read(
         tmp_path, Cluster(lists=DENIED, whole=Outcome("exited", 1, b"", 'error: context "a" does not exist')), many()
     )
@@ -147,7 +147,7 @@ def test_a_refused_list_is_no_failure_and_the_read_that_stands_in_may_be_one(tmp
     assert failure.reason.names == {"context": "a"}
 
 
-def test_names_that_cannot_be_read_are_a_failure(tmp_path: Path) -> None:
+def test_failed_read_by_name_is_a_failure(tmp_path: Path) -> None:
     mixed = [*many(), manifest("Namespace", "t")]
     assert isinstance(read(tmp_path, Cluster(alone=Outcome("timed-out", limit=1)), mixed), Failure)
 
@@ -163,7 +163,7 @@ def with_key(tmp_path: Path, cluster: Cluster, manifests: list[Manifest]) -> Clu
     return read_set(kubectl_for(workplace(cluster, tmp_path, {"namespace": "t"}), *manifests))
 
 
-def test_the_key_is_read_along_with_the_set_and_is_none_of_its_objects(tmp_path: Path) -> None:
+def test_seal_key_is_read_with_the_set_but_not_returned_as_an_object(tmp_path: Path) -> None:
     cluster = Cluster(whole=objects(live(), KEY))
     found = with_key(tmp_path, cluster, [manifest()])
     assert isinstance(found, ClusterReadings)
@@ -171,20 +171,20 @@ def test_the_key_is_read_along_with_the_set_and_is_none_of_its_objects(tmp_path:
     assert len(cluster.asked) == 1
 
 
-def test_a_set_that_states_that_object_itself_keeps_it(tmp_path: Path) -> None:
+def test_set_that_declares_the_key_config_map_keeps_it(tmp_path: Path) -> None:
     found = with_key(tmp_path, Cluster(whole=objects(KEY, KEY)), [manifest(name="kube-root-ca.crt")])
     assert isinstance(found, ClusterReadings)
     assert ([item.name for item in found.live], found.key_uid) == (["kube-root-ca.crt"], "random")
 
 
-def test_the_key_is_read_alone_where_all_else_is_listed(tmp_path: Path) -> None:
+def test_seal_key_is_read_separately_if_all_objects_are_listed(tmp_path: Path) -> None:
     cluster = Cluster(lists=objects(live(name="n-1")), key=objects(KEY))
     found = with_key(tmp_path, cluster, many())
     assert isinstance(found, ClusterReadings)
     assert ([item.name for item in found.live], found.key_uid) == (["n-1"], "random")
 
 
-def test_an_account_that_may_not_read_the_key_previews_without(tmp_path: Path) -> None:
+def test_denied_seal_key_does_not_fail_the_read(tmp_path: Path) -> None:
     denied = Outcome("exited", 1, objects(live()).stdout, KEY_DENIED)
     found = with_key(tmp_path, Cluster(whole=denied), [manifest()])
     assert isinstance(found, ClusterReadings)
@@ -192,12 +192,12 @@ def test_an_account_that_may_not_read_the_key_previews_without(tmp_path: Path) -
 
 
 @pytest.mark.parametrize("more", ["Error from server: no\n", "Unable to connect to the server: EOF\n"])
-def test_any_other_error_beside_it_fails(tmp_path: Path, more: str) -> None:
+def test_other_error_next_to_a_denied_seal_key_fails_the_read(tmp_path: Path, more: str) -> None:
     denied = Outcome("exited", 1, objects(live()).stdout, KEY_DENIED + more)
     assert isinstance(with_key(tmp_path, Cluster(whole=denied), [manifest()]), Failure)
 
 
-def test_the_key_is_that_of_the_namespace_that_the_code_names() -> None:
+def test_seal_key_comes_from_the_namespace_of_the_stack() -> None:
     def place(*manifests: Manifest, namespace: str | None = None) -> str | None:
         found: str | None = json.loads(format_key_file(namespace, manifests))["metadata"].get("namespace")
         return found
@@ -251,7 +251,9 @@ def spread(tmp_path: Path, reads: Reads, manifests: list[Manifest], requests: in
     ("count", "requests", "sizes"),
     [(20, 32, [21]), (21, 32, [10, 12]), (49, 32, [16, 16, 18]), (49, 8, [24, 26]), (49, 4, [50]), (49, 1, [50])],
 )
-def test_a_few_processes_read_what_one_would(tmp_path: Path, count: int, requests: int, sizes: list[int]) -> None:
+def test_concurrent_reads_return_the_same_as_one_read(
+    tmp_path: Path, count: int, requests: int, sizes: list[int]
+) -> None:
     reads = Reads()
     found = read_set(spread(tmp_path, reads, many(count=count), requests))
     assert [item.name for item in found.live] == [f"n-{number}" for number in range(count)]
@@ -259,7 +261,7 @@ def test_a_few_processes_read_what_one_would(tmp_path: Path, count: int, request
     assert {file.name for file in tmp_path.iterdir()} == {"manifests.yaml", "key.yaml"}
 
 
-def test_they_name_the_error_that_one_would(tmp_path: Path) -> None:
+def test_concurrent_reads_report_the_same_error_as_one_read(tmp_path: Path) -> None:
     one, few = (
         returns_failure(read_set)(spread(tmp_path, Reads(("n-20", "n-40")), many(count=49), it)) for it in (1, 32)
     )

@@ -27,7 +27,7 @@ def paired(
         (manifest(namespace="t"), live(name="b"), None, False),
     ]
 )
-def test_an_object_of_the_set_is_the_live_one_where_the_manifest_puts_it(
+def test_manifest_is_paired_with_the_live_object_in_its_namespace(
     stated: Manifest, found: LiveObject, home: str | None, same: bool
 ) -> None:
     pairing = paired([stated], found, home=home)
@@ -35,18 +35,18 @@ def test_an_object_of_the_set_is_the_live_one_where_the_manifest_puts_it(
     assert pairing.live == ([found] if same else [])
 
 
-def test_without_a_known_namespace_two_of_one_name_are_no_answer() -> None:
+def test_ambiguous_name_is_not_paired_without_a_known_namespace() -> None:
     pairing = paired([manifest()], live(namespace="t"), live(namespace="u"))
     assert pairing.pairs[0].live is None
 
 
-def test_two_of_one_name_are_told_apart_by_their_namespace() -> None:
+def test_objects_with_the_same_name_are_paired_by_namespace() -> None:
     here, there = live(namespace="t"), live(namespace="u")
     pairing = paired([manifest(namespace="u"), manifest(namespace="t"), manifest()], here, there, home="u")
     assert [item.live for item in pairing.pairs] == [there, here, there]
 
 
-def test_where_only_kubectl_knows_the_namespace_its_answers_tell() -> None:
+def test_default_namespace_is_inferred_from_kubectl_output() -> None:
     here, there, other = live(namespace="t"), live(namespace="u"), live(name="b", namespace="t")
     stated = [manifest(namespace="u"), manifest(), manifest(name="b"), manifest(name="new")]
     assert [item.live for item in paired(stated, there, here, other).pairs] == [there, here, other, None]
@@ -56,7 +56,7 @@ def test_where_only_kubectl_knows_the_namespace_its_answers_tell() -> None:
     assert paired([manifest(namespace="t"), manifest()], here, here).find_duplicate() is not None
 
 
-def test_the_address_is_the_clusters_or_the_manifests_own() -> None:
+def test_address_comes_from_the_cluster_or_else_the_manifest() -> None:
     manifests = [
         manifest("ClusterRole", "live", "written", version="rbac.authorization.k8s.io/v1"),
         manifest("ClusterRole", "new", "written", version="rbac.authorization.k8s.io/v1"),
@@ -75,7 +75,7 @@ def test_the_address_is_the_clusters_or_the_manifests_own() -> None:
     assert [each.live is None for each in pairing.pairs] == [False, True, True, True]
 
 
-def test_an_object_that_the_set_holds_twice_is_found() -> None:
+def test_duplicate_object_in_the_set_is_found() -> None:
     with_it, without = manifest(namespace="t"), manifest()
     assert paired([with_it, without], live(), home="t").find_duplicate() == (without, with_it)
     assert paired([with_it, without], new=(live(),), home="t").find_duplicate() == (without, with_it)

@@ -64,7 +64,7 @@ def scan(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Scan:
     return made
 
 
-def test_one_list_serves_the_stacks_of_a_few_seconds_with_what_they_would_have_read(scan: Scan) -> None:
+def test_list_is_shared_between_stacks_until_it_expires(scan: Scan) -> None:
     own, _ = scan.next(shares=False)
     assert [scan.next() for _ in range(3)] == [(replace(own, is_shared=True), reads) for reads in (["list"], [], [])]
     assert own.key_uid == "key"
@@ -88,7 +88,7 @@ def test_a_difference_at_the_listed_version_needs_no_read(scan: Scan) -> None:
     ],
     ids=["written", "made as stated", "made otherwise", "deleted"],
 )
-def test_a_list_that_the_diff_does_not_bear_out_is_not_used(scan: Scan, before: Any, after: Any, diff: Outcome) -> None:
+def test_list_that_contradicts_the_diff_is_not_used(scan: Scan, before: Any, after: Any, diff: Outcome) -> None:
     scan.there = before
     scan.next()
     scan.there, scan.diff = after, diff
@@ -109,7 +109,7 @@ def test_no_secret_is_listed_and_no_list_serves_another_cluster_or_namespace(sca
 
 
 @pytest.mark.parametrize("crowded", [False, True], ids=["refused", "crowded"])
-def test_a_list_that_does_not_pay_is_not_asked_for_again_soon(scan: Scan, crowded: bool) -> None:
+def test_oversized_or_denied_list_is_not_retried_soon(scan: Scan, crowded: bool) -> None:
     padded = json.dumps({"items": [dict(at("1").tree)], "padding": "x" * 9 * PROCESS_COST}).encode()
     scan.lists = Outcome("exited", 0, padded) if crowded else DENIED
     found, reads = scan.next()

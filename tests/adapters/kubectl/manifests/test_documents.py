@@ -52,7 +52,7 @@ def refusal(content: str) -> tuple[int, str]:
         (b"a: \xed\xa0\x80\n", 1, "not UTF-8"),
     ]
 )
-def test_bytes_that_are_no_manifest(data: bytes, line: int, problem: str) -> None:
+def test_undecodable_bytes_are_refused_with_their_line(data: bytes, line: int, problem: str) -> None:
     with pytest.raises(RefusedManifest, match=problem) as caught:
         decode_file("a.yaml", data)
     assert (caught.value.file, caught.value.line) == ("a.yaml", line)
@@ -67,13 +67,13 @@ def test_utf_8_is_read_with_and_without_a_byte_order_mark() -> None:
 # separators
 
 
-@for_each(CASES["what_holds_no_object"])
-def test_what_holds_no_object(content: str) -> None:
+@for_each(CASES["empty_documents_yield_no_objects"])
+def test_empty_documents_yield_no_objects(content: str) -> None:
     assert objects(content) == []
 
 
 @for_each(["---\n", "--- \n", "---\t\n", "--- # c\n", "---#c\n", "---\r\n", "---\n---\n", "...\n---\n"])
-def test_separators(separator: str) -> None:
+def test_separators_split_documents(separator: str) -> None:
     assert names(config_map("a") + separator + config_map("b")) == ["a", "b"]
     assert names(separator.removeprefix("...\n") + config_map("a") + separator) == ["a"]
 
@@ -88,19 +88,19 @@ def test_line_ends_and_byte_order_marks_do_not_matter() -> None:
 
 
 @for_each(["--- a: 1", "---x", "----", "--- |", "--- {}", "--- !t"])
-def test_a_separator_with_more_than_a_comment_behind_it_is_refused(separator: str) -> None:
+def test_separator_followed_by_content_is_refused(separator: str) -> None:
     line, problem = refusal(config_map("a") + f"{separator}\n")
     assert line == 4
     assert "separator" in problem
 
 
-def test_what_looks_like_a_separator_inside_a_block_is_text() -> None:
+def test_separator_inside_a_block_scalar_is_text() -> None:
     (manifest,) = objects(config_map("a", "data:\n  k: |\n    ---\n    # x\n    b\n"))
     assert manifest.tree["data"] == {"k": "---\n# x\nb\n"}
 
 
 @pytest.mark.parametrize("ending", ["", "\n", "\n\n\n"])
-def test_a_block_that_keeps_its_last_lines_keeps_them_at_the_end_of_a_file(ending: str) -> None:
+def test_block_scalar_keeps_trailing_newlines_at_end_of_file(ending: str) -> None:
     kept = "x\n" + "\n" * max(len(ending) - 1, 0)
     alone = objects(config_map("a", f"data:\n  k: |+\n    x{ending}"))
     assert alone[0].tree["data"]["k"] == kept
@@ -110,7 +110,7 @@ def test_a_block_that_keeps_its_last_lines_keeps_them_at_the_end_of_a_file(endin
 
 
 @pytest.mark.parametrize("more", ["...\n" + config_map("b"), "...\n...\nb: 1\n", "...\n# c\n- x\n"])
-def test_what_stands_behind_the_end_of_a_document_would_be_dropped_so_it_is_refused(more: str) -> None:
+def test_content_after_a_document_end_is_refused(more: str) -> None:
     line, problem = refusal(config_map("a") + more)
     assert line >= 5
     assert "silently drop it" in problem
@@ -131,25 +131,25 @@ def test_a_comment_ends_at_each_line_break_of_yaml(end: str) -> None:
 
 @pytest.mark.parametrize("end", ["\x85", "\u2028", "\u2029"])
 @pytest.mark.parametrize("before", ["# c$---$", "# c$---\n", "--- # c$", "---$# c$", "---$"])
-def test_a_separator_that_is_one_for_yaml_alone_is_refused(before: str, end: str) -> None:
+def test_separator_that_yaml_sees_but_kubectl_does_not_is_refused(before: str, end: str) -> None:
     line, problem = refusal("\n" + before.replace("$", end) + json_map("a"))
     assert (line, f"line end U+{ord(end):04X}" in problem) == (2, True)
 
 
 @for_each(["\xa0\n", "\x0c\n", "\x1c# c\n", "\u3000# c\n", "\t# c\n", "---\x1f\n", "...\na: 1"])
-def test_what_is_white_space_for_python_alone_is_never_taken_for_nothing(content: str) -> None:
+def test_unicode_whitespace_is_not_treated_as_empty(content: str) -> None:
     assert refusal(config_map("a") + "---\n" + content)[0] >= 5
 
 
-@for_each(CASES["what_is_no_yaml_is_refused_with_its_cause"])
-def test_what_is_no_yaml_is_refused_with_its_cause(content: str, line: int, cause: str) -> None:
+@for_each(CASES["invalid_yaml_is_refused_with_its_cause"])
+def test_invalid_yaml_is_refused_with_its_cause(content: str, line: int, cause: str) -> None:
     found, problem = refusal(content)
     assert cause in problem
     assert found == line
     assert CANARY not in problem
 
 
-def test_a_no_break_space_in_a_value_is_a_letter() -> None:
+def test_no_break_space_in_a_value_is_preserved() -> None:
     data = "data:\n  a: \xa0x\xa0y\n  b: |\n    \xa0k:\xa0v\n  c: 'x\n    \xa0y'\n  d:\n  - Note:\xa0z\n"
     assert objects(config_map("a", data))[0].tree["data"] == {
         "a": "\xa0x\xa0y",
@@ -159,7 +159,7 @@ def test_a_no_break_space_in_a_value_is_a_letter() -> None:
     }
 
 
-def test_an_end_of_document_is_nothing_of_its_own() -> None:
+def test_document_end_marker_adds_no_document() -> None:
     assert names(config_map("a") + "...\n") == ["a"]
     assert names(config_map("a") + "...\n# c\n---\n" + config_map("b") + "...") == ["a", "b"]
 
@@ -174,7 +174,7 @@ def test_a_directive_is_refused_as_kubectl_refuses_it(directive: str) -> None:
 # objects
 
 
-def test_an_object_says_who_it_is_and_where_it_stands() -> None:
+def test_manifest_has_identity_and_location() -> None:
     content = (
         config_map("a")
         + "---\n# c\n\napiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n  namespace: shop\n"
@@ -195,7 +195,7 @@ def test_an_object_says_who_it_is_and_where_it_stands() -> None:
 
 
 @for_each(["", "null", "''", "~", "5"])
-def test_a_namespace_that_is_no_text_is_none(namespace: str) -> None:
+def test_non_string_namespace_is_ignored(namespace: str) -> None:
     (manifest,) = objects(f"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  namespace: {namespace}\n")
     assert manifest.namespace is None
 
@@ -209,18 +209,18 @@ def test_a_namespace_that_is_no_text_is_none(namespace: str) -> None:
         ("null", False),
     ]
 )
-def test_a_generated_name(metadata: str, generated: bool) -> None:
+def test_generate_name_is_recognised(metadata: str, generated: bool) -> None:
     (manifest,) = objects(f"apiVersion: v1\nkind: ConfigMap\nmetadata: {metadata}\n")
     assert manifest.has_generated_name is generated
     assert manifest.has_identity is ("name: b" in metadata)
 
 
 @for_each(["foo\n", "- a\n", "5\n", f"[{json_map('a')}]\n", "''\n", "false\n", "0\n"])
-def test_a_document_that_is_no_object_is_refused(content: str) -> None:
+def test_document_that_is_not_an_object_is_refused(content: str) -> None:
     assert "not an object" in refusal(content)[1]
 
 
-def test_text_that_is_no_yaml_is_refused_with_its_line_and_without_what_stands_there() -> None:
+def test_yaml_error_names_the_line_without_quoting_it() -> None:
     with pytest.raises(RefusedManifest) as caught:
         objects(f"# c\n---\n{config_map('a')}data: [{CANARY}\n")
     error = caught.value
@@ -228,7 +228,7 @@ def test_text_that_is_no_yaml_is_refused_with_its_line_and_without_what_stands_t
     assert CANARY not in f"{error!r} {error}"
 
 
-def test_neither_a_document_nor_a_manifest_shows_what_it_holds() -> None:
+def test_values_stay_out_of_reprs() -> None:
     content = config_map("a", f"data: {{k: {CANARY}}}\n")
     (document,) = split_documents("a.yaml", content)
     reading = parse_document(document)
@@ -261,13 +261,13 @@ def test_an_item_of_a_typed_list_has_its_kind_from_the_list() -> None:
     assert not bare.has_identity
 
 
-@for_each(CASES["lists_that_kubectl_would_not_read_whole"])
-def test_lists_that_kubectl_would_not_read_whole(content: str, problem: str) -> None:
+@for_each(CASES["list_that_kubectl_would_read_partly_is_refused"])
+def test_list_that_kubectl_would_read_partly_is_refused(content: str, problem: str) -> None:
     assert problem in refusal("# c\n" + content)[1]
     assert refusal("# c\n" + content)[0] == 2
 
 
-def test_items_below_the_top_are_like_any_other_field() -> None:
+def test_nested_items_field_is_not_a_list_of_objects() -> None:
     assert names(config_map("a", "spec: {items: [1]}\n")) == ["a"]
 
 
@@ -297,11 +297,11 @@ def test_each_of_several_json_values_is_an_object(between: str, line: int) -> No
 
 
 @for_each([",{}", '{"cut": ', "a: 1", "# c\u2028{}", "... {}", "5"])
-def test_anything_else_behind_a_json_value_is_refused(more: str) -> None:
+def test_other_content_after_a_json_value_is_refused(more: str) -> None:
     assert refusal(f"{json_map('a')}\n{more}")[0] == 2
 
 
-def test_what_jsonnet_prints_as_a_stream() -> None:
+def test_jsonnet_stream_is_parsed() -> None:
     assert names(f"---\n{json_map('a')}\n---\n{json_map('b')}\n...\n") == ["a", "b"]
 
 
@@ -322,7 +322,7 @@ def test_escapes_of_json_are_read_as_go_reads_them(escape: str, value: str, *, l
     assert objects(content, leads=leads)[0].tree["d"] == value
 
 
-def test_json_behind_a_separator_of_its_own_file_has_the_line_breaks_of_yaml_as_for_kubectl() -> None:
+def test_json_after_a_separator_uses_yaml_line_breaks_like_kubectl() -> None:
     content = json_map("a").removesuffix("}") + ', "d": "one \u2028 two"}'
     assert objects(content)[0].tree["d"] == "one \u2028 two"
     assert objects(content, leads=False)[0].tree["d"] == "one\u2028two"
@@ -333,7 +333,7 @@ def test_nesting_is_bounded_in_json_too() -> None:
     assert "deep" in refusal('{"a": ' + deep + "}")[1]
 
 
-def test_keys_that_stand_twice_are_noted_in_yaml_and_json() -> None:
+def test_duplicate_keys_are_noted_in_yaml_and_json() -> None:
     assert readings(config_map("a", "data:\n  k: 1\n  k: 2\n"))[0].repeated_key_lines == [6]
     twice = json_map("a").removesuffix("}") + ',\n"d": {\n"k": 1,\n"k": 2}}'
     assert readings(f"{json_map('b')}\n{twice}")[0].repeated_key_lines == [5]

@@ -9,7 +9,7 @@ def write(root: Path, name: str, text: str = "apiVersion: v1\nkind: ConfigMap\nm
     (root / name).write_text(text)
 
 
-def test_what_a_kustomization_reads_elsewhere_is_claimed_through_its_bases(tmp_path: Path) -> None:
+def test_inputs_include_files_read_through_bases(tmp_path: Path) -> None:
     write(tmp_path, "over/kustomization.yaml", "resources: [../base, own.yaml]\npatches: [{path: ../patches/p.yaml}]\n")
     write(tmp_path, "over/own.yaml")
     write(tmp_path, "patches/p.yaml")
@@ -20,14 +20,14 @@ def test_what_a_kustomization_reads_elsewhere_is_claimed_through_its_bases(tmp_p
     assert find_external_inputs(Stack("patches", "patches", "kubectl"), tmp_path) == ()
 
 
-def test_what_a_push_took_away_is_claimed_by_its_name(tmp_path: Path) -> None:
+def test_inputs_include_referenced_paths_that_no_longer_exist(tmp_path: Path) -> None:
     write(tmp_path, "over/kustomization.yaml", "resources: [../gone, ../other/gone.yaml, own-gone.yaml]\n")
     write(tmp_path, "other/all.yaml")
     found = set(find_external_inputs(Stack("over", "over", "kubectl"), tmp_path))
     assert found == {"gone", "gone/**", "other/gone.yaml", "other/gone.yaml/**"}
 
 
-def test_circles_and_what_leads_out_of_the_repo_are_not_followed(tmp_path: Path) -> None:
+def test_cycles_and_paths_outside_the_repo_are_not_followed(tmp_path: Path) -> None:
     root = tmp_path / "repo"
     write(root, "a/kustomization.yaml", "resources: [../b, ../../outside, https://example.com/x]\n")
     write(root, "b/kustomization.yaml", "resources: [../a]\n")

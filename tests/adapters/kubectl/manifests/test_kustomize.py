@@ -69,7 +69,7 @@ def test_a_kustomization_that_is_a_link_out_of_the_repo_is_refused(tmp_path: Pat
     assert "out of the repo" in refusal(tmp_path / "repo")[1]
 
 
-def test_bases_that_read_each_other_end(tmp_path: Path) -> None:
+def test_cycle_of_bases_terminates(tmp_path: Path) -> None:
     kustomization(tmp_path, "web", "resources: [../base]\n")
     kustomization(tmp_path, "base", "resources: [../web, .]\n")
     assert follow(tmp_path) == []
@@ -86,14 +86,14 @@ def test_bases_that_read_each_other_end(tmp_path: Path) -> None:
         "https://example.com/a.yaml",
     ],
 )
-def test_a_remote_base_is_told(tmp_path: Path, entry: str) -> None:
+def test_remote_base_is_reported(tmp_path: Path, entry: str) -> None:
     kustomization(tmp_path, "web", f"resources: [a.yaml, '{entry}']\n")
     (remote,) = follow(tmp_path)
     assert remote == "web/kustomization.yaml (resources[1])"
 
 
 @pytest.mark.parametrize("entry", ["a.yaml", "sub/a.yaml", "../nowhere", "./a.b/c", "a b.yaml", "é.yaml"])
-def test_what_is_neither_there_nor_remote_is_left_to_kustomize(tmp_path: Path, entry: str) -> None:
+def test_missing_local_resource_is_left_to_kustomize(tmp_path: Path, entry: str) -> None:
     kustomization(tmp_path, "web", f"resources: ['{entry}']\n")
     assert follow(tmp_path) == []
 
@@ -111,7 +111,7 @@ def test_a_directory_without_a_kustomization_has_no_bases(tmp_path: Path) -> Non
     assert follow(tmp_path) == []
 
 
-def test_the_literals_of_secret_generators_are_told_so_that_they_can_be_concealed(tmp_path: Path) -> None:
+def test_secret_generator_literals_are_collected_for_masking(tmp_path: Path) -> None:
     kustomization(
         tmp_path, "web", "resources: [../base]\nsecretGenerator: [{name: a, literals: [p=first=x, bare]}, 5]\n"
     )
@@ -122,7 +122,7 @@ def test_the_literals_of_secret_generators_are_told_so_that_they_can_be_conceale
     assert "first" not in repr(bases)
 
 
-def test_a_literal_among_the_files_of_a_generator_is_known_and_a_path_is_none(tmp_path: Path) -> None:
+def test_literal_among_generator_files_is_collected_but_a_path_is_not(tmp_path: Path) -> None:
     generator = "{name: s, envs: [a.env, p=fi/rst], files: [b.txt, q=second, tls.key=certs/a.key, c=d.txt]}"
     (tmp_path / "kustomization.yaml").write_text(f"secretGenerator: [{generator}]\n", encoding="utf-8")
     bases = KustomizeInputs(tmp_path)
@@ -142,14 +142,14 @@ def test_a_literal_among_the_files_of_a_generator_is_known_and_a_path_is_none(tm
         b"---\nresources: [../..]\n---\n# c\n",
     ],
 )
-def test_a_kustomization_is_followed_however_it_is_saved(tmp_path: Path, data: bytes) -> None:
+def test_kustomization_is_followed_in_any_encoding(tmp_path: Path, data: bytes) -> None:
     kustomization(tmp_path, "web", "")
     (tmp_path / "web/kustomization.yaml").write_bytes(data)
     assert "out of the repo" in refusal(tmp_path)[1]
 
 
 @pytest.mark.parametrize("before", ["namespace: a\n---\n", " namespace: a\n"])
-def test_a_kustomization_that_goes_on_behind_its_end_is_refused(tmp_path: Path, before: str) -> None:
+def test_kustomization_with_content_after_its_end_is_refused(tmp_path: Path, before: str) -> None:
     kustomization(tmp_path, "web", f"{before}resources: [a.yaml]\n")
     assert "would drop" in refusal(tmp_path)[1]
 
@@ -163,24 +163,24 @@ def with_resource(root: Path, data: bytes) -> KustomizeInputs:
 
 
 @pytest.mark.parametrize(("data", "cause"), saved.HALVED_BY_KUSTOMIZE.items())
-def test_a_resource_of_which_kustomize_reads_a_part_is_refused(tmp_path: Path, data: bytes, cause: str) -> None:
+def test_resource_that_kustomize_reads_partly_is_refused(tmp_path: Path, data: bytes, cause: str) -> None:
     with pytest.raises(RefusedManifest, match=rf"web/a\.yaml:\d: kustomize would drop .*{cause}"):
         with_resource(tmp_path, data)
 
 
 @pytest.mark.parametrize("data", saved.WHOLE_FOR_KUSTOMIZE)
-def test_a_resource_that_it_reads_whole_is_not(tmp_path: Path, data: bytes) -> None:
+def test_resource_that_kustomize_reads_completely_is_accepted(tmp_path: Path, data: bytes) -> None:
     bases = with_resource(tmp_path, data)
     bases.check_syntax()
     assert bases.empty_files == []
 
 
 @pytest.mark.parametrize("data", [b"", b"---\n# c\n---\n"])
-def test_a_resource_that_holds_nothing_is_named(tmp_path: Path, data: bytes) -> None:
+def test_empty_resource_is_named(tmp_path: Path, data: bytes) -> None:
     assert with_resource(tmp_path, data).empty_files == ["web/a.yaml"]
 
 
-def test_why_kustomize_could_not_read_a_resource_is_told(tmp_path: Path) -> None:
+def test_syntax_error_in_a_resource_is_explained(tmp_path: Path) -> None:
     bases = with_resource(tmp_path, b"a: 1\n---\n```\nb: 1\n")
     with pytest.raises(RefusedManifest, match=r"web/a\.yaml:3: .*Markdown fence"):
         bases.check_syntax()

@@ -30,14 +30,14 @@ def why(said: str, *manifests: Manifest) -> str:
     return what
 
 
-def test_what_the_cluster_refuses_is_named_by_its_place_in_the_files() -> None:
+def test_refused_object_is_located_in_the_files() -> None:
     found, other, twin = manifest(name="a"), manifest(name="b"), manifest(name="a", namespace="other")
     words = "data.b of ConfigMap a is not of the type string"
     assert why(WRONG_TYPE, other, found) == f"{found.location}: {words}"
     assert why(WRONG_TYPE, other) == why(WRONG_TYPE, found, twin) == words
 
 
-def test_an_annotation_that_is_no_text_is_found_though_kubectl_names_no_object() -> None:
+def test_non_string_annotation_is_located_without_an_object_name() -> None:
     def annotated(line: int, value: Any) -> Manifest:
         tree = {"metadata": {"annotations": {"a": value}}}
         return Manifest("v1", "Service", None, "a", "web/a.yaml", line, tree)
@@ -66,7 +66,7 @@ def test_an_annotation_that_is_no_text_is_found_though_kubectl_names_no_object()
         ),
     ],
 )
-def test_the_first_of_those_that_an_error_may_be_about_is_named(said: str, wrong: Manifest, words: str) -> None:
+def test_first_matching_manifest_is_named(said: str, wrong: Manifest, words: str) -> None:
     first, second = (replace(wrong, line=line) for line in (7, 9))
     assert why(said, manifest(), first, second) == f"web/a.yaml:7: {words}"
 
@@ -85,7 +85,7 @@ def test_a_conflict_about_an_annotation_is_left_as_it_is() -> None:
         ("apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: a-}\n", "has only a generateName"),
     ],
 )
-def test_an_object_that_no_apply_takes_is_refused_with_its_place(
+def test_object_that_cannot_be_applied_is_refused_with_its_location(
     tmp_path: Path, text: str, said: str, *, prune: bool
 ) -> None:
     (tmp_path / "web").mkdir()

@@ -43,7 +43,7 @@ def said_of_empty(root: Path, path: str) -> str:
 
 
 @pytest.mark.parametrize("path", ["web/a.yaml", "web/install", "web/-a,b.txt", "a.yaml"])
-def test_a_file_is_read_whatever_its_name_and_nothing_beside_it(tmp_path: Path, path: str) -> None:
+def test_file_stack_reads_only_that_file_whatever_its_name(tmp_path: Path, path: str) -> None:
     make(tmp_path, "web/kustomization.yaml", "web/other.yaml")
     (tmp_path / path).write_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n")
     at = kubectl_at(tmp_path, path)
@@ -67,7 +67,7 @@ def test_a_file_is_read_whatever_its_name_and_nothing_beside_it(tmp_path: Path, 
         ("web/*.yaml", {"allowEmpty": True}, "can't be a glob"),
     ],
 )
-def test_a_path_that_is_refused(tmp_path: Path, path: str, options: dict[str, bool], said: str) -> None:
+def test_invalid_stack_path_is_refused(tmp_path: Path, path: str, options: dict[str, bool], said: str) -> None:
     root = tmp_path / "repo"
     make(root, "web/kustomization.yaml", "web/a.yaml", "bare/.gitkeep", "../elsewhere.yaml")
     (root / "out.yaml").symlink_to("../elsewhere.yaml")
@@ -105,14 +105,14 @@ def committed(root: Path) -> Path:
     return root
 
 
-def test_what_a_sparse_checkout_lacks_is_not_taken_as_empty(tmp_path: Path) -> None:
+def test_path_missing_from_a_sparse_checkout_is_not_empty(tmp_path: Path) -> None:
     git(committed(tmp_path), "sparse-checkout", "set", "other")
     assert "the checkout is sparse" in said_of_empty(tmp_path, "web")
     git(tmp_path, "sparse-checkout", "disable")
     assert "the stack is empty" in said_of_empty(tmp_path, "gone")
 
 
-def test_nor_is_a_submodule_that_is_not_checked_out(tmp_path: Path) -> None:
+def test_submodule_that_is_not_checked_out_is_not_empty(tmp_path: Path) -> None:
     root = committed(tmp_path / "repo")
     git(root, "submodule", "add", str(committed(tmp_path / "theirs")), "vendor/their app")
     assert "the stack is empty" in said_of_empty(root, "vendor/their app/gone")
@@ -152,7 +152,7 @@ def test_a_directory_with_the_name_of_a_manifest_is_a_directory(tmp_path: Path) 
     assert list_manifest_names(tmp_path / "web", tmp_path, recursive=True) == ["a.yaml/b.yaml", "c.yaml"]
 
 
-def test_a_link_to_a_directory_is_not_followed_and_is_taken_for_a_file_as_by_kubectl(tmp_path: Path) -> None:
+def test_link_to_a_directory_is_treated_as_a_file_like_kubectl(tmp_path: Path) -> None:
     make(tmp_path, "other/x.yaml", "web/a.yaml")
     (tmp_path / "web" / "sub").symlink_to("../other")
     (tmp_path / "web" / "sub.yaml").symlink_to("../other")
@@ -160,7 +160,7 @@ def test_a_link_to_a_directory_is_not_followed_and_is_taken_for_a_file_as_by_kub
         assert list_manifest_names(tmp_path / "web", tmp_path, recursive=recursive) == ["a.yaml", "sub.yaml"]
 
 
-def test_recursive_is_the_walk_of_go(tmp_path: Path) -> None:
+def test_recursive_order_matches_the_directory_walk_of_go(tmp_path: Path) -> None:
     make(
         tmp_path,
         *(f"web/{name}" for name in ("a/x.yaml", "a.yaml", "a-b.yaml", "a/b/y.json", "B/z.yml", ".git/c.yaml")),
@@ -199,7 +199,7 @@ def test_recursive_reads_every_manifest_once_in_the_order_of_the_walk(tmp_path: 
 
 
 @pytest.mark.parametrize("own", ["sluiceway.yaml", "sluiceway.yml"])
-def test_the_configuration_is_no_manifest_of_the_root_and_one_of_any_other_directory(tmp_path: Path, own: str) -> None:
+def test_config_file_is_skipped_only_at_the_root(tmp_path: Path, own: str) -> None:
     make(tmp_path, own, "a.yaml", f"web/{own}")
     assert list_manifest_names(tmp_path, tmp_path, recursive=False) == ["a.yaml"]
     assert list_manifest_names(tmp_path / "web", tmp_path, recursive=False) == [own]
@@ -215,14 +215,14 @@ def test_a_regular_file_and_a_link_to_one_inside_the_repo_are_no_problem(tmp_pat
     assert find_file_problem(tmp_path / "web" / "b.yaml", tmp_path) is None
 
 
-def test_a_repo_that_is_reached_through_a_link_is_inside_itself(tmp_path: Path) -> None:
+def test_repo_root_may_be_a_link(tmp_path: Path) -> None:
     make(tmp_path, "real/web/a.yaml")
     (tmp_path / "repo").symlink_to("real")
     (tmp_path / "real" / "web" / "b.yaml").symlink_to(tmp_path / "real" / "web" / "a.yaml")
     assert find_file_problem(tmp_path / "repo" / "web" / "b.yaml", tmp_path / "repo") is None
 
 
-def test_links_that_lead_out_of_the_repo_by_any_way(tmp_path: Path) -> None:
+def test_links_out_of_the_repo_are_problems(tmp_path: Path) -> None:
     make(tmp_path, "outside.yaml", "repository-b/a.yaml", "repo/web/x.yaml")
     targets = [str(tmp_path / "outside.yaml"), "../../outside.yaml", "../../repository-b/a.yaml"]
     for name, target in zip("abc", targets, strict=True):
@@ -232,7 +232,7 @@ def test_links_that_lead_out_of_the_repo_by_any_way(tmp_path: Path) -> None:
     assert found == ["is a link that leads out of the repo: replace it with a copy of its target"] * 4
 
 
-def test_links_to_nothing_and_other_things_are_problems(tmp_path: Path) -> None:
+def test_broken_links_and_special_files_are_problems(tmp_path: Path) -> None:
     (tmp_path / "a.yaml").symlink_to("nowhere")
     (tmp_path / "b.yaml").symlink_to("b.yaml")
     os.mkfifo(tmp_path / "c.yaml")
@@ -267,21 +267,21 @@ def test_a_directory_with_no_manifest_is_a_problem(tmp_path: Path) -> None:
     assert problems(tmp_path, recursive=True) == []
 
 
-def test_the_root_holds_more_than_its_configuration(tmp_path: Path) -> None:
+def test_root_with_only_the_config_file_is_a_problem(tmp_path: Path) -> None:
     make(tmp_path, "sluiceway.yaml")
     assert [key for key, _ in problems(tmp_path, ".")] == ["path"]
     make(tmp_path, "a.yaml")
     assert problems(tmp_path, ".") == []
 
 
-def test_recursive_at_the_root_would_read_everything(tmp_path: Path) -> None:
+def test_recursive_at_the_root_is_a_problem(tmp_path: Path) -> None:
     make(tmp_path, "a.yaml", ".github/workflows/ci.yaml")
     ((key, problem),) = problems(tmp_path, ".", recursive=True)
     assert key == "options.recursive"
     assert "every file of the repo" in problem
 
 
-def test_a_kustomization_in_a_subdirectory_is_a_problem_of_recursive_alone(tmp_path: Path) -> None:
+def test_nested_kustomization_is_a_problem_only_with_recursive(tmp_path: Path) -> None:
     make(tmp_path, "web/a.yaml", "web/b/kustomization.yaml", "web/a/c/Kustomization")
     assert problems(tmp_path) == []
     found = problems(tmp_path, recursive=True)

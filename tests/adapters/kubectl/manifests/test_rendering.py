@@ -49,7 +49,7 @@ def test_a_final_newline_is_added_where_it_is_missing_and_nowhere_else(tmp_path:
     assert result.content == f"{config_map('a')}---\n---\n\n---\n# d\n".encode()
 
 
-def test_recursive_reads_a_subdirectory_where_its_name_falls(tmp_path: Path) -> None:
+def test_recursive_reads_subdirectories_in_name_order(tmp_path: Path) -> None:
     files = {
         name: config_map(f"n{number}") for number, name in enumerate(["a/x.yaml", "a.yaml", "a/b/y.yaml", "B.yaml"])
     }
@@ -66,13 +66,13 @@ def test_a_directory_without_objects_gives_an_empty_set(tmp_path: Path) -> None:
     assert render(tmp_path, {"a.yaml": "# nothing\n", "b.yaml": ""}).manifests == ()
 
 
-def test_nothing_of_a_set_is_in_its_repr(tmp_path: Path) -> None:
+def test_values_stay_out_of_the_repr(tmp_path: Path) -> None:
     result = render(tmp_path, {"a.yaml": config_map("a", f"data: {{k: {CANARY}}}\n")})
     assert CANARY.encode() in result.content
     assert CANARY not in repr(result)
 
 
-def test_what_kustomize_printed_is_taken_as_it_is() -> None:
+def test_kustomize_output_is_used_unchanged() -> None:
     output = (config_map("a") + "---\n" + config_map("b")).encode()
     result = rendering.render_kustomize_output(output, "web/kustomization.yaml")
     assert result.content == output
@@ -91,7 +91,7 @@ def test_the_items_of_a_list_are_documents_of_their_own(tmp_path: Path) -> None:
     )
 
 
-def test_what_holds_no_object_for_us_is_in_the_set_for_kubectl_to_read(tmp_path: Path) -> None:
+def test_documents_without_objects_are_passed_on_to_kubectl(tmp_path: Path) -> None:
     content = "# a\u2028# b\n--- # c\nnull\n---\napiVersion: v1\nkind: List\nitems: []\n"
     assert render(tmp_path, {"a.yaml": content}).content == content.encode()
     assert render(tmp_path, {"a.yaml": json_map("a") + " # d"}).content.endswith(b"\n---\n# d\n")
@@ -109,7 +109,7 @@ def kubectl_objects(content: str) -> list[object]:
 
 
 @seeds
-def test_however_objects_are_saved_the_trees_the_set_and_its_parts_hold_them(tmp_path: Path, seed: int) -> None:
+def test_objects_survive_rendering_and_splitting_in_any_file_format(tmp_path: Path, seed: int) -> None:
     files = saved.files(seed, 40)
     stated = saved.spelled(tree for file in files for tree in file.trees)
     result = render(tmp_path, {file.name: file.data for file in files})
@@ -123,7 +123,7 @@ def test_however_objects_are_saved_the_trees_the_set_and_its_parts_hold_them(tmp
 
 
 @seeds
-def test_a_file_with_stray_characters_is_refused_or_reads_the_same_wherever_it_stands(seed: int) -> None:
+def test_damaged_file_is_refused_or_parses_the_same_at_any_position(seed: int) -> None:
     taken = 0
     for data in saved.damaged(seed, 250):
         with suppress(RefusedManifest):
@@ -149,7 +149,7 @@ def test_a_file_with_stray_characters_is_refused_or_reads_the_same_wherever_it_s
         (config_map("a"), "apiVersion: v1\nkind: ConfigMapList\nitems: [{metadata: {name: a}}]\n"),
     ],
 )
-def test_one_object_twice_is_refused_with_both_places(tmp_path: Path, first: str, second: str) -> None:
+def test_duplicate_object_is_refused_with_both_locations(tmp_path: Path, first: str, second: str) -> None:
     error = refusal(tmp_path, {"a.yaml": first, "b.yaml": f"# c\n{second}"})
     assert (error.file, error.line) == ("web/b.yaml", 2)
     assert "a is declared twice, first at web/a.yaml:1" in error.problem
@@ -181,7 +181,7 @@ def test_a_refusal_names_the_file_of_the_repo_and_its_line(tmp_path: Path) -> No
     assert str(error) == "web/b.yaml:4: can't be read as YAML: a `[` without its `]`, or a missing comma"
 
 
-def test_what_is_written_anew_is_bounded_in_depth_and_size(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_reserialised_documents_are_bounded_in_depth_and_size(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(rendering, "MAX_SET_BYTES", 2**20)
     assert "too deep" in refusal(tmp_path, {"a.yaml": '{"a": ' + "[" * 300 + "]" * 300 + "}"}).problem
     aliased = f"apiVersion: v1\nkind: List\nitems: [{{a: &a {'x' * 2**16}, b: [{'*a, ' * 20}]}}]\n"
@@ -199,11 +199,11 @@ def test_a_directory_of_too_many_bytes_is_refused_before_it_is_read(
 
 
 @pytest.mark.parametrize("content", ["a: 1\n".encode("utf-16"), b"\0", b"\xff"])
-def test_bytes_that_kubectl_would_read_otherwise_are_refused(tmp_path: Path, content: bytes) -> None:
+def test_bytes_that_kubectl_would_read_differently_are_refused(tmp_path: Path, content: bytes) -> None:
     assert refusal(tmp_path, {"a.yaml": config_map("a"), "b.yaml": content}).file == "web/b.yaml"
 
 
-def test_a_key_that_stands_twice_is_a_note_with_its_place(tmp_path: Path) -> None:
+def test_duplicate_key_gives_a_note_with_its_location(tmp_path: Path) -> None:
     result = render(tmp_path, {"a.yaml": f"---\n{config_map('a')}data:\n  {CANARY}: 1\n  {CANARY}: 2\n"})
     assert [note.partition(": ")[0] for note in result.notes] == ["web/a.yaml:7"]
     assert CANARY not in "".join(result.notes)
@@ -240,7 +240,7 @@ def test_a_link_to_nothing_or_to_itself_is_refused(tmp_path: Path) -> None:
     assert "can't be read" in refusal(tmp_path, {}).problem
 
 
-def test_what_is_no_regular_file_is_refused_and_never_waited_for(tmp_path: Path) -> None:
+def test_named_pipe_is_refused_without_blocking(tmp_path: Path) -> None:
     (tmp_path / "web").mkdir()
     os.mkfifo(tmp_path / "web" / "a.yaml")
     assert "not a regular file" in refusal(tmp_path, {}).problem
@@ -269,7 +269,7 @@ def test_files_of_any_name_are_read(tmp_path: Path, name: str) -> None:
     assert manifest.file == f"web/{name}"
 
 
-def test_a_name_that_is_no_utf_8_is_read(tmp_path: Path) -> None:
+def test_file_name_with_invalid_utf_8_is_read(tmp_path: Path) -> None:
     name = os.fsdecode(b"\xff.yaml")
     try:
         (manifest,) = render(tmp_path, {name: config_map("a")}).manifests
@@ -281,7 +281,7 @@ def test_a_name_that_is_no_utf_8_is_read(tmp_path: Path) -> None:
 # what a Secret holds
 
 
-def test_every_value_of_a_secret_is_told_so_that_it_can_be_concealed(tmp_path: Path) -> None:
+def test_every_secret_value_is_collected_for_masking(tmp_path: Path) -> None:
     encoded = base64.b64encode(b"first").decode()
     binary = base64.b64encode(b"\xff\xfe").decode()
     secret = (
@@ -294,7 +294,7 @@ def test_every_value_of_a_secret_is_told_so_that_it_can_be_concealed(tmp_path: P
     assert not values & {"not-secret"}
 
 
-def test_what_stands_in_the_place_of_a_value_is_told_too(tmp_path: Path) -> None:
+def test_values_of_a_malformed_secret_are_collected(tmp_path: Path) -> None:
     parts = "data: plain\nstringData: {a: {b: [deep, true, null]}, c: 98765432.125, d: 3}\n"
     manifest = f"apiVersion: v1\nkind: Secret\nmetadata: {{name: a}}\n{parts}"
     values = set(rendering.secret_values(render(tmp_path, {"a.yaml": manifest}).manifests))
@@ -303,7 +303,7 @@ def test_what_stands_in_the_place_of_a_value_is_told_too(tmp_path: Path) -> None
     assert not values & {"True", "true", "None", "a", "b"}
 
 
-def test_what_can_be_no_key_is_told_as_a_value(tmp_path: Path) -> None:
+def test_invalid_secret_key_is_collected_as_a_value(tmp_path: Path) -> None:
     # kustomize makes a key of each line of an env file that has no `=`, as of those of a private key (seen).
     manifest = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata: {KEY: eA==, a.b-c_1: eA==, MIIEv+Q/IB: ''}\n"
     values = set(rendering.secret_values(render(tmp_path, {"a.yaml": manifest}).manifests))
@@ -316,7 +316,7 @@ def test_the_items_of_a_list_of_secrets_are_secrets(tmp_path: Path) -> None:
     assert "second" in set(rendering.secret_values(render(tmp_path, {"a.yaml": listed}).manifests))
 
 
-def test_files_that_hold_no_object_are_named(tmp_path: Path) -> None:
+def test_files_without_objects_are_named(tmp_path: Path) -> None:
     files = {
         "a.yaml": "",
         "b.yaml": config_map("b") + "---\n",

@@ -52,7 +52,7 @@ def of_spec(name: str) -> dict[str, Any]:
 # updates
 
 
-def test_a_field_that_someone_else_holds_is_drift_with_who_did_it() -> None:
+def test_field_owned_by_another_manager_is_drift_with_its_owner() -> None:
     scale = entry("kubectl", of_spec("replicas"), subresource="scale", time=TIME)
     found = updated(sides(scaled(applied(of_spec("paused")), scale), spec={"replicas": 1, "paused": False}), OWN)
     assert found.note is None
@@ -66,45 +66,45 @@ def test_a_field_that_someone_else_holds_is_drift_with_who_did_it() -> None:
     )
 
 
-def test_a_field_that_the_stacks_own_apply_holds_too_is_no_drift() -> None:
+def test_field_shared_with_the_own_apply_is_not_drift() -> None:
     both = scaled(applied(of_spec("replicas")), entry("other", of_spec("replicas")))
     assert updated(sides(both, spec={"replicas": 1, "paused": False}), OWN) == Found()
 
 
-def test_the_own_name_with_another_operation_is_someone_else() -> None:
+def test_own_manager_name_with_update_counts_as_another_owner() -> None:
     found = updated(
         sides(scaled(applied(), entry(OWN, of_spec("replicas"))), spec={"replicas": 1, "paused": False}), OWN
     )
     assert keys(found) == ("spec.replicas",)
 
 
-def test_another_name_with_apply_is_someone_else() -> None:
+def test_apply_by_another_manager_counts_as_another_owner() -> None:
     found = updated(sides(scaled(applied(of_spec("replicas"), "gitops")), spec={"replicas": 1, "paused": False}), OWN)
     assert [holder.manager for holder in found.change.holders] == ["gitops"] if found.change else False
 
 
-def test_the_own_manager_is_the_one_of_the_stack() -> None:
+def test_field_manager_of_the_stack_decides_what_is_drift() -> None:
     mine = scaled(applied(of_spec("replicas"), "team"), applied(of_spec("paused")))
     diff = sides(mine, spec={"replicas": 1, "paused": True})
     assert keys(updated(diff, "team")) == ("spec.paused",)
     assert keys(updated(diff, OWN)) == ("spec.replicas",)
 
 
-def test_a_field_that_nobody_holds_is_the_codes_own_change() -> None:
+def test_unowned_field_is_not_drift() -> None:
     assert (
         updated(sides(scaled(applied(), entry("other", of_spec("paused"))), spec={"replicas": 1, "paused": False}), OWN)
         == Found()
     )
 
 
-def test_a_field_that_someone_holds_and_that_does_not_change_is_no_drift() -> None:
+def test_unchanged_field_of_another_manager_is_not_drift() -> None:
     assert (
         updated(sides(scaled(applied(), entry("hpa", of_spec("replicas"))), spec={"replicas": 3, "paused": True}), OWN)
         == Found()
     )
 
 
-def test_each_holder_is_named_once_with_its_own_paths_and_in_one_order() -> None:
+def test_each_owner_is_listed_once_with_its_paths_in_stable_order() -> None:
     entries = [
         entry("b", {"f:spec": {"f:replicas": {}, "f:paused": {}}}, time=TIME),
         applied({"f:spec": {"f:paused": {}}}, "a"),
@@ -128,12 +128,12 @@ def test_each_holder_is_named_once_with_its_own_paths_and_in_one_order() -> None
         {"f:spec": {}},
     ],
 )
-def test_a_node_above_whose_entry_is_a_leaf_holds_what_is_below(fields: dict[str, Any]) -> None:
+def test_owner_of_an_atomic_parent_owns_its_children(fields: dict[str, Any]) -> None:
     before = live(spec={"tolerations": [{"key": "a"}]}, metadata=owned_by(applied(), entry("other", fields)))
     assert keys(updated(sides(before, spec={"tolerations": [{"key": "b"}]}), OWN)) == ("spec.tolerations[0].key",)
 
 
-def test_a_node_above_that_is_not_a_leaf_holds_nothing_below() -> None:
+def test_owner_of_a_granular_parent_does_not_own_its_children() -> None:
     fields: dict[str, Any] = {"f:spec": {"f:a": {".": {}, "f:b": {}}}}
     before = live(spec={"a": {"b": 1, "c": 1}}, metadata=owned_by(applied(), entry("other", fields)))
     assert updated(sides(before, spec={"a": {"b": 1, "c": 2}}), OWN) == Found()
@@ -145,7 +145,7 @@ def test_no_difference_is_no_drift() -> None:
     assert updated(sides(found, metadata={**found.metadata, "generation": 2, "managedFields": []}), OWN) == Found()
 
 
-def test_only_the_live_sides_entries_count() -> None:
+def test_only_live_managed_fields_count() -> None:
     found = scaled(applied(of_spec("replicas")))
     taken = {**found.metadata, **owned_by(entry("other", of_spec("replicas")))}
     assert updated(sides(found, metadata=taken, spec={"replicas": 1, "paused": False}), OWN) == Found()
@@ -181,13 +181,13 @@ def test_a_shifted_index_is_no_drift() -> None:
     assert updated(sides(before, spec={"env": [{"name": "Z", "value": "9"}]}), OWN) == Found()
 
 
-def test_an_item_that_differs_is_drift_wherever_it_stands_on_the_merged_side() -> None:
+def test_changed_item_is_drift_at_any_merged_index() -> None:
     before = with_env(("A", "1"), ("Z", "9"), entries=[applied(of_env("A")), entry("other", of_env("Z"))])
     found = updated(sides(before, spec={"env": [{"name": "Z", "value": "8"}]}), OWN)
     assert keys(found) == ("spec.env[1].value",)
 
 
-def test_an_item_that_goes_is_drift() -> None:
+def test_removed_item_of_another_manager_is_drift() -> None:
     before = with_env(("A", "1"), ("Z", "9"), entries=[applied(of_env("A")), entry("other", of_env("Z"))])
     found = updated(sides(before, spec={"env": [{"name": "A", "value": "1"}]}), OWN)
     assert keys(found) == ("spec.env[1].name", "spec.env[1].value")
@@ -206,7 +206,7 @@ names = builds(lambda drawn: list(dict.fromkeys(drawn)), text_of("ABCZ", 5))
 
 
 @for_all(names, names, names, names, flags, examples=60)
-def test_a_diff_that_was_read_tells_the_same_as_the_whole_objects(
+def test_reduced_diff_gives_the_same_drift_as_full_objects(
     before: list[str], after: list[str], ours: list[str], theirs: list[str], scale: bool
 ) -> None:
     others = {"f:spec": {**of_env(*theirs)["f:spec"], **of_spec("r")["f:spec"]}}
@@ -229,7 +229,7 @@ def secret(*entries: dict[str, Any], **data: str) -> LiveObject:
     return live("Secret", data=data, metadata=owned_by(*entries))
 
 
-def test_the_data_of_a_secret_is_one_path_and_told_by_its_keys() -> None:
+def test_secret_drift_is_found_by_key_and_reported_as_data() -> None:
     ours, theirs = applied({"f:data": {"f:ours": {}}}), entry("kubectl-patch", {"f:data": {f"f:{CANARY}": {}}})
     before = secret(ours, theirs, ours="*** (before)", **{CANARY: "***"})
     assert updated(sides(before, data={"ours": "*** (after)", CANARY: "***"}), OWN) == Found()
@@ -240,7 +240,7 @@ def test_the_data_of_a_secret_is_one_path_and_told_by_its_keys() -> None:
     assert CANARY not in repr(found)
 
 
-def test_string_data_of_the_stack_holds_the_data_that_someone_patched_before() -> None:
+def test_string_data_owns_a_data_key_that_was_patched_earlier() -> None:
     """A patch keeps ``f:data.f:k`` for ever after its repair; what ``stringData`` states is the stack's own (seen)."""
     before = secret(applied({"f:stringData": {"f:k": {}}}), entry("kubectl-patch", {"f:data": {"f:k": {}}}), k="***")
     assert updated(sides(before, data={"k": "*** (after)"}), OWN) == Found()
@@ -250,7 +250,7 @@ def test_string_data_of_the_stack_holds_the_data_that_someone_patched_before() -
 
 
 @pytest.mark.parametrize("managed", [None, [], "x"])
-def test_without_managed_fields_it_cannot_be_told_which_is_never_no_drift(managed: Any) -> None:
+def test_drift_is_unknown_without_managed_fields(managed: Any) -> None:
     before = live(data={"a": "1"}, metadata={"managedFields": managed})
     found = updated(sides(before, data={"a": CANARY}), OWN)
     assert found.change is None
@@ -259,14 +259,14 @@ def test_without_managed_fields_it_cannot_be_told_which_is_never_no_drift(manage
     assert CANARY not in str(found.note)
 
 
-def test_managed_fields_of_no_known_shape_cannot_be_told() -> None:
+def test_drift_is_unknown_with_malformed_managed_fields() -> None:
     before = live(data={"a": "1"}, metadata=owned_by(applied(), entry("other", {"x:data": {}})))
     found = updated(sides(before, data={"a": "2"}), OWN)
     assert found.change is None
     assert "it is unknown" in str(found.note)
 
 
-def test_an_entry_of_another_version_is_a_note_beside_what_can_be_told() -> None:
+def test_entry_of_another_api_version_adds_a_note_to_known_drift() -> None:
     old = entry("old", of_spec("paused"), apiVersion="v1beta1")
     new = entry("new", of_spec("replicas"))
     found = updated(sides(scaled(applied(), old, new), spec={"replicas": 1, "paused": True}), OWN)
@@ -277,7 +277,7 @@ def test_an_entry_of_another_version_is_a_note_beside_what_can_be_told() -> None
     assert (alone.change, alone.note) == (None, found.note)
 
 
-def test_an_own_entry_of_another_version_leaves_nothing_that_can_be_told() -> None:
+def test_drift_is_unknown_if_own_entry_has_another_api_version() -> None:
     own = applied(of_spec("replicas"), apiVersion="v1beta1")
     found = updated(sides(scaled(own, entry("other", of_spec("replicas"))), spec={"replicas": 1, "paused": False}), OWN)
     assert found.change is None
@@ -291,7 +291,7 @@ def new(kind: str = "ConfigMap", name: str = "a", namespace: str | None = "t") -
     return DryRunDiff(None, live(kind, name, namespace))
 
 
-def test_an_object_that_is_listed_and_not_there_is_a_delete() -> None:
+def test_missing_inventory_object_is_reported_deleted() -> None:
     listed = [ObjectRef("v1", "ConfigMap", "t", "a")]
     assert deleted(listed, [new()], "home") == [Change("ConfigMap/t/a", "ConfigMap", "t/a", "delete")]
 
@@ -307,17 +307,17 @@ def test_an_object_that_is_listed_and_not_there_is_a_delete() -> None:
         (ObjectRef("v1", "ConfigMap", "other", "a"), None, False),
     ]
 )
-def test_which_listed_object_it_is(listed: ObjectRef, home: str | None, found: bool) -> None:
+def test_missing_object_is_matched_with_its_inventory_entry(listed: ObjectRef, home: str | None, found: bool) -> None:
     assert bool(deleted([listed], [new()], home)) is found
 
 
-def test_an_object_of_the_cluster_is_listed_with_or_without_a_namespace() -> None:
+def test_cluster_scoped_object_matches_with_or_without_a_namespace() -> None:
     for namespace in (None, "t"):
         listed = [ObjectRef("v1", "Namespace", namespace, "a")]
         assert [change.address for change in deleted(listed, [new("Namespace", "a", None)], "t")] == ["Namespace/a"]
 
 
-def test_what_was_never_listed_is_no_delete() -> None:
+def test_object_not_in_the_inventory_is_not_reported_deleted() -> None:
     listed = [ObjectRef("v1", "ConfigMap", "t", "a")]
     assert deleted(listed, [new(name="b")], "t") == []
     assert deleted([], [new()], "t") == []

@@ -41,7 +41,7 @@ def judged(entries: list[dict[str, Any]], **options: Any) -> OwnershipReport:
         ([applied(OTHER, time=LATE), entry("helm", MADE, time=EARLY)], None),
     ]
 )
-def test_a_plain_deploy_takes_it(entries: list[dict[str, Any]], tracking: str | None) -> None:
+def test_plain_deploy_takes_over_the_field(entries: list[dict[str, Any]], tracking: str | None) -> None:
     found = judged(entries)
 
     assert (found.blocker, found.drift.drift, found.needs_force) == (None, (), True)
@@ -60,7 +60,7 @@ def test_a_plain_deploy_takes_it(entries: list[dict[str, Any]], tracking: str | 
         [applied(OTHER, time=EARLY), entry("helm", MADE, time=LATE)],
     ]
 )
-def test_only_a_repair_or_the_option_takes_it_from_the_last_of_these(entries: list[dict[str, Any]]) -> None:
+def test_conflict_needs_a_repair_or_force_conflicts(entries: list[dict[str, Any]]) -> None:
     found, forced = judged(entries), judged(entries, forceConflicts=True)
 
     assert found.blocker is not None

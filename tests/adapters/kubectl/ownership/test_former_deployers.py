@@ -31,7 +31,7 @@ VALUES = {"k": "1", "old": "1"}
 SHARED = live(metadata=owned_by(applied(data("k")), entry("helm", data("k", "old"))), data=VALUES)
 
 
-def test_a_former_deployer_keeps_only_what_the_stack_does_not_hold() -> None:
+def test_former_deployer_keeps_only_fields_that_the_stack_does_not_own() -> None:
     after = [applied(data("k")), entry("helm", data("old"))]
     assert without_shared_fields(SHARED, OWN) == after
     done = live(metadata=owned_by(*after), data=VALUES)
@@ -40,13 +40,13 @@ def test_a_former_deployer_keeps_only_what_the_stack_does_not_hold() -> None:
 
 
 @for_each(["kubectl", "team-a", "helm-controller", "argocd-controller"])
-def test_controllers_and_other_stacks_keep_all(manager: str) -> None:
+def test_controllers_and_other_stacks_keep_their_fields(manager: str) -> None:
     there = live(metadata=owned_by(applied(data("k"), "mine"), applied(data("k"), manager)), data=VALUES)
     assert without_shared_fields(there, "mine") is None
 
 
 @pytest.mark.parametrize(("ours", "theirs"), [("f:data", "f:stringData"), ("f:stringData", "f:data")])
-def test_string_data_is_data(ours: str, theirs: str) -> None:
+def test_string_data_is_treated_as_data(ours: str, theirs: str) -> None:
     key: dict[str, Any] = {"f:k": {}}
     there = live("Secret", metadata=owned_by(applied({ours: key}), applied({theirs: key}, "helm")), data=VALUES)
     assert without_shared_fields(there, OWN) == [applied({ours: key})]
@@ -69,7 +69,7 @@ class Busy:
 
 
 @pytest.mark.parametrize(("refusals", "notes"), [(MAX_PATCH_ATTEMPTS - 1, 0), (MAX_PATCH_ATTEMPTS, 1)])
-def test_a_refused_patch_is_tried_again_and_then_a_note(tmp_path: Path, refusals: int, notes: int) -> None:
+def test_refused_patch_is_retried_and_then_noted(tmp_path: Path, refusals: int, notes: int) -> None:
     kubectl = kubectl_for(workplace(Busy(refusals), tmp_path))
     said = complete_takeover(kubectl, [Pair(manifest(data=VALUES), SHARED)])
     assert [it.partition(" (")[0] for it in said] == ["the takeover is not complete"] * notes

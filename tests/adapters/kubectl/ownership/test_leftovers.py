@@ -26,7 +26,7 @@ def held(*entries: dict[str, Any], kind: str = "ConfigMap") -> Leftovers:
         ([applied(data("k", "old"))], ["the stack still owns data.old, which no manifest sets (the value stays)"]),
     ]
 )
-def test_what_a_deploy_puts_in_order(entries: list[dict[str, Any]], said: list[str]) -> None:
+def test_ownership_that_a_deploy_fixes_is_reported(entries: list[dict[str, Any]], said: list[str]) -> None:
     assert list(held(*entries).fixed_by_deploy) == said
 
 
@@ -42,7 +42,7 @@ def test_what_a_deploy_puts_in_order(entries: list[dict[str, Any]], said: list[s
         (applied(data("gone"), "team-a"), False),
     ]
 )
-def test_a_former_holder_is_told_and_who_only_adds_is_not(other: dict[str, Any], former: bool) -> None:
+def test_former_owner_is_reported_but_a_manager_that_only_adds_is_not(other: dict[str, Any], former: bool) -> None:
     left = held(applied(data("k")), other).kept_by_others
 
     assert ["and stays: data.old." in note for note in format_grouped_notes(left)] == ([True] if former else [])
@@ -55,26 +55,26 @@ def test_no_key_of_a_secret_is_named() -> None:
     assert not any("data.old" in said or "data.k" in said for said in (*found.fixed_by_deploy, *found.kept_by_others))
 
 
-def test_what_no_apply_can_hold_is_not_missed() -> None:
+def test_fields_that_no_apply_can_own_are_not_reported() -> None:
     bare = manifest("ServiceAccount", secrets=[], status={}, automountServiceAccountToken=None)
 
     assert find_leftovers([Pair(bare, live("ServiceAccount"))], OWN, set()) == Leftovers()
 
 
-def test_a_bare_object_that_was_applied_twice_has_no_former_holder() -> None:
+def test_bare_object_applied_twice_has_no_former_owner() -> None:
     now = live(metadata=owned_by(entry("before-first-apply", data("k"))), data={"k": "1"})
 
     assert find_leftovers([Pair(manifest(), now)], OWN, set()) == Leftovers()
 
 
-def test_an_empty_map_that_a_controller_filled_is_not_missed() -> None:
+def test_empty_map_filled_by_a_controller_is_not_reported() -> None:
     own = applied({"f:type": {}})
     now = live("Secret", metadata=owned_by(own, entry("kube-controller-manager", data("k"))), data={"k": ""}, type="t")
 
     assert find_leftovers([Pair(manifest("Secret", data={}, type="t"), now)], OWN, set()) == Leftovers()
 
 
-def test_items_are_found_by_their_keys_with_any_default() -> None:
+def test_list_items_match_by_key_despite_defaulted_key_fields() -> None:
     item = {".": {}, "f:n": {}}
     fields = {"f:l": {'k:{"n":1,"zone":"a"}': item, 'k:{"n":2,"zone":"a"}': item}, "f:s": {'v:"a"': {}}}
     now = {"l": [{"n": n, "zone": "a"} for n in (3, 2, 1)], "s": ["a", "b"]}
@@ -98,7 +98,7 @@ def test_items_are_found_by_their_keys_with_any_default() -> None:
         ({"targetPort": 81, "port": 80}, False),
     ]
 )
-def test_a_default_is_told_from_what_someone_stated(spec: dict[str, Any], default: bool) -> None:
+def test_server_default_is_distinguished_from_a_declared_value(spec: dict[str, Any], default: bool) -> None:
     assert is_server_default({"spec": spec}, ("spec", next(iter(spec)))) is default
 
 

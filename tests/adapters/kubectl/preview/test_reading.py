@@ -37,7 +37,7 @@ from tests.strategies import for_each
         ([manifest(), manifest(namespace="u")], [live()], "only Sluiceway finds ConfigMap a"),
     ],
 )
-def test_both_read_the_same_objects(
+def test_mismatch_between_manifests_and_kubectl_objects_is_detected(
     ours: list[Manifest], theirs: list[LiveObject], said: str | None, new: bool
 ) -> None:
     readings = (
@@ -135,14 +135,14 @@ def test_exit_1_with_objects_is_differences() -> None:
         (Outcome("not-started"), "tool-missing"),
     ]
 )
-def test_anything_else_is_a_failure_and_never_in_sync(outcome: Outcome, kind: str) -> None:
+def test_other_diff_outcomes_are_failures(outcome: Outcome, kind: str) -> None:
     result = read(outcome)
     assert isinstance(result, Failure)
     assert result.reason.kind == kind
     assert CANARY not in f"{result!r} {result.reason.text}"
 
 
-def test_an_exported_manifest_is_no_race() -> None:
+def test_stale_resource_version_in_a_manifest_is_not_a_race() -> None:
     said = (
         'Error from server (Conflict): Operation cannot be fulfilled on configmaps "a": the object has been modified;'
     )
@@ -161,7 +161,7 @@ def test_an_exported_manifest_is_no_race() -> None:
 # both readings
 
 
-def test_the_diff_and_the_live_objects_are_read_side_by_side() -> None:
+def test_diff_and_live_objects_are_read_concurrently() -> None:
     answers = Answers([changed()], objects(live(data={"k": "v"})))
     result = taken(answers)
     assert answers.asked == ["diff", "get"]
@@ -175,14 +175,14 @@ def test_live_objects_that_cannot_be_read_are_a_failure(outcome: Outcome) -> Non
     assert isinstance(take(Answers([NOTHING], outcome)), Failure)
 
 
-def test_what_failed_in_the_diff_is_the_reason() -> None:
+def test_diff_failure_is_reported_before_read_failure() -> None:
     diff = Outcome("exited", 2, b"", 'error: context "a" does not exist')
     result = take(Answers([diff], Outcome("exited", 1, b"", "other")))
     assert isinstance(result, Failure)
     assert result.reason.names == {"context": "a"}
 
 
-def test_what_live_secrets_hold_is_concealed() -> None:
+def test_live_secrets_are_masked() -> None:
     concealed: set[str] = set()
 
     def conceal(values: Iterable[str]) -> None:
@@ -194,7 +194,7 @@ def test_what_live_secrets_hold_is_concealed() -> None:
     assert "open" not in concealed
 
 
-def test_it_is_concealed_before_the_words_of_a_failed_diff_are_relayed(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_live_secrets_are_masked_before_a_failed_diff_is_logged(monkeypatch: pytest.MonkeyPatch) -> None:
     concealed: set[str] = set()
     known_at_wait: dict[int | None, set[str]] = {}
 
@@ -210,14 +210,14 @@ def test_it_is_concealed_before_the_words_of_a_failed_diff_are_relayed(monkeypat
 # written in between
 
 
-def test_a_raced_preview_is_taken_again_until_it_is_not() -> None:
+def test_raced_preview_is_retried_until_stable() -> None:
     answers = Answers([changed("1", "2"), changed("2", "3"), changed("3", "3")], objects(live(data={"k": "v"})))
     result = taken(answers)
     assert answers.asked.count("diff") == 3
     assert result.notes == ()
 
 
-def test_it_is_taken_again_at_most_three_times_and_then_a_note_names_the_object() -> None:
+def test_race_is_retried_three_times_and_then_noted() -> None:
     answers = Answers([changed("1", "2")], objects(live()))
     result = taken(answers)
     assert answers.asked.count("diff") == 1 + MAX_RACE_RETRIES == 4
@@ -225,7 +225,7 @@ def test_it_is_taken_again_at_most_three_times_and_then_a_note_names_the_object(
     assert note.startswith("ConfigMap/t/a was written by someone else during all 4 attempts")
 
 
-def test_a_failure_while_it_is_taken_again_is_the_result() -> None:
+def test_failure_during_a_retry_is_reported() -> None:
     assert isinstance(take(Answers([changed("1", "2"), Outcome("exited", 2)], objects())), Failure)
 
 
@@ -238,13 +238,13 @@ def test_a_write_that_leaves_no_difference_is_no_race() -> None:
 @pytest.mark.parametrize(
     ("version", "value", "reads"), [("1", "v", 1), ("2", "v", 1), ("2", "by hand", 1 + MAX_RACE_RETRIES)]
 )
-def test_a_change_between_the_diff_and_the_get_has_both_read_again(version: str, value: str, reads: int) -> None:
+def test_change_between_diff_and_get_repeats_both(version: str, value: str, reads: int) -> None:
     answers = Answers([changed()], objects(live(data={"k": value}, metadata={"resourceVersion": version})))
     taken(answers)
     assert answers.asked == ["diff", "get"] * reads
 
 
-def test_nothing_that_differs_is_no_race() -> None:
+def test_empty_diff_is_not_a_race() -> None:
     assert ClusterReadings().find_raced_addresses() == []
     assert taken(Answers([NOTHING], objects(live()))).find_raced_addresses() == []
 
@@ -252,7 +252,7 @@ def test_nothing_that_differs_is_no_race() -> None:
 @pytest.mark.parametrize(
     ("again", "differing"), [(NOTHING, []), (changed("3", "3"), ["a"])], ids=["in sync", "changed"]
 )
-def test_of_a_large_set_only_the_raced_object_is_read_again(
+def test_only_the_raced_object_of_a_large_set_is_read_again(
     tmp_path: Path, again: Outcome, differing: list[str]
 ) -> None:
     names = ["first", "a", *(f"n{number}" for number in range(6))]

@@ -60,11 +60,11 @@ def found(tmp_path: Path, item: ObjectRef, **parts: str) -> CandidateSearch | Fa
     "parts",
     [{}, {"e.com": versions()}, {"e.com": versions("v1")}, {"e.com": versions("v1"), "e.com_v1": "{}"}],
 )
-def test_a_kind_is_gone_where_all_of_its_group_says_so(tmp_path: Path, parts: dict[str, str]) -> None:
+def test_kind_is_gone_if_no_version_of_its_group_serves_it(tmp_path: Path, parts: dict[str, str]) -> None:
     assert found(tmp_path, WIDGET, **parts) == CandidateSearch(notes=("Widget.e.com w is gone with its kind",))
 
 
-def test_a_group_is_asked_once_however_many_objects_are_gone_with_it(tmp_path: Path) -> None:
+def test_group_is_queried_once_for_many_objects(tmp_path: Path) -> None:
     server = Server({"e.com": versions("v1"), "e.com/v1": "{}"})
     result = read(tmp_path, server, WIDGET, replace(WIDGET, name="x"), replace(WIDGET, name="y"))
     assert isinstance(result, CandidateSearch)
@@ -72,7 +72,7 @@ def test_a_group_is_asked_once_however_many_objects_are_gone_with_it(tmp_path: P
     assert server.asked == ["e.com", "e.com/v1"]
 
 
-def test_a_kind_of_the_core_is_gone_without_a_further_question(tmp_path: Path) -> None:
+def test_unknown_core_kind_is_gone_without_a_query(tmp_path: Path) -> None:
     result = found(tmp_path, ObjectRef("v1", "Widget", None, "w"))
     assert result == CandidateSearch(notes=("Widget w is gone with its kind",))
 
@@ -103,24 +103,22 @@ def looked(tmp_path: Path, server: Server, *missing: ObjectRef) -> CandidateSear
     return reread_if_version_unserved(kubectl_for(workplace(server, tmp_path)), missing)
 
 
-def test_what_is_missing_at_a_version_that_is_served_is_gone(tmp_path: Path) -> None:
+def test_object_missing_at_a_served_version_is_gone(tmp_path: Path) -> None:
     server = Server({"e.com/v1": kinds("Widget")})
     assert looked(tmp_path, server, WIDGET, replace(WIDGET, name="x")) == CandidateSearch()
     assert server.asked == ["e.com/v1"]
 
 
 @pytest.mark.parametrize("parts", [{}, {"e.com/v1": kinds("Gadget")}, {"e.com/v1": "{}"}])
-def test_what_is_missing_at_a_version_that_is_not_served_is_looked_for_anew(
-    tmp_path: Path, parts: dict[str, str]
-) -> None:
+def test_object_missing_at_an_unserved_version_is_looked_up_again(tmp_path: Path, parts: dict[str, str]) -> None:
     assert looked(tmp_path, Server(parts), WIDGET) == CandidateSearch(notes=("Widget.e.com w is gone with its kind",))
 
 
-def test_a_version_that_can_not_be_asked_for_fails(tmp_path: Path) -> None:
+def test_failed_version_query_fails_the_search(tmp_path: Path) -> None:
     assert isinstance(looked(tmp_path, Server({"e.com/v1": SILENT}), WIDGET), Failure)
 
 
-def test_stable_versions_of_the_api_itself_are_not_asked_for(tmp_path: Path) -> None:
+def test_stable_built_in_versions_are_not_queried(tmp_path: Path) -> None:
     server = Server({})
     stable = (("v1", "ConfigMap"), ("apps/v1", "Deployment"), ("networking.k8s.io/v1", "Ingress"))
     assert (

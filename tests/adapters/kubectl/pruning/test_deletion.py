@@ -64,17 +64,17 @@ NOTHING_LOST = (None, [])
 MINE = inventory(OWN, "web", (A, B), GOING)
 
 
-def test_where_nothing_went_nobody_looks() -> None:
+def test_takeover_check_is_skipped_if_nothing_was_deleted() -> None:
     assert looked(gone=()) == NOTHING_LOST
 
 
-def test_the_inventory_of_this_deploy_holds_nothing_back() -> None:
+def test_own_inventory_is_not_a_takeover() -> None:
     assert looked(printed(MINE)) == NOTHING_LOST
     # Another deploy of the stack that deletes the same has the same mark.
     assert looked(printed(inventory(OWN, "web", (A, B, ObjectRef("v1", "Secret", None, "new")), GOING))) == NOTHING_LOST
 
 
-def test_another_stack_that_holds_one_now_makes_the_deploy_a_failed_one() -> None:
+def test_takeover_by_another_stack_fails_the_deploy() -> None:
     reason, _ = looked(printed(MINE, inventory("sluiceway-other", "lodger", (A,))), printed())
 
     assert reason is not None
@@ -84,7 +84,7 @@ def test_another_stack_that_holds_one_now_makes_the_deploy_a_failed_one() -> Non
     assert "deploy it again" in reason.next_step
 
 
-def test_another_deploy_of_the_stack_that_states_them_again_leaves_another_mark() -> None:
+def test_concurrent_deploy_that_declares_the_objects_again_is_detected() -> None:
     for mark in ("", compute_leaving_mark((A,))):
         reason, _ = looked(printed(inventory(OWN, "web", (A, B), mark)), printed())
         assert reason is not None
@@ -96,7 +96,7 @@ def test_another_deploy_of_the_stack_that_states_them_again_leaves_another_mark(
     assert looked(printed(inventory(OWN, "web", ()))) == NOTHING_LOST
 
 
-def test_who_came_after_the_delete_made_it_anew_and_lost_nothing() -> None:
+def test_object_recreated_after_the_delete_is_only_a_note() -> None:
     reason, notes = looked(printed(MINE, inventory("sluiceway-other", "lodger", (A, B))), printed(GONE[0].live.tree))
 
     assert reason is not None
@@ -104,7 +104,7 @@ def test_who_came_after_the_delete_made_it_anew_and_lost_nothing() -> None:
     assert notes == ["ConfigMap/t/a was deleted, and someone has recreated it since"]
 
 
-def test_a_look_that_fails_is_a_note() -> None:
+def test_failed_takeover_check_is_a_note() -> None:
     reason, notes = looked(Outcome("exited", 1, b"", "Unable to connect to the server: EOF"))
 
     assert reason is None
@@ -113,7 +113,7 @@ def test_a_look_that_fails_is_a_note() -> None:
     assert "the cluster can't be reached" in note
 
 
-def test_who_may_not_list_reads_the_own_inventory_alone() -> None:
+def test_denied_list_falls_back_to_the_own_inventory() -> None:
     own = Outcome("exited", 0, json.dumps(inventory(OWN, "web", (A, B))).encode())
     reason, _ = looked(Outcome("exited", 1, b"", DENIED), own, printed())
 

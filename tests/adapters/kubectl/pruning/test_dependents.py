@@ -40,7 +40,7 @@ def test_a_new_object_needs_its_owner():
     assert deleted_names([owned("a"), owned("b")], in_set(None, created=owned("x", "a"))) == "b"
 
 
-def test_what_the_apply_and_a_client_side_migration_remove_adds_up():
+def test_owners_removed_by_apply_and_migration_are_combined():
     current = owned("x", "akl")
     pair = in_set(current, DryRunDiff(current, owned("x", "al")))
     removals = Removals({current.address: (current.tree, owned("x", "ak").tree)})

@@ -48,7 +48,7 @@ def kubectl(*workloads):
 
 
 @pytest.mark.parametrize(("kind", "spec"), LASTING)
-def test_it_stays_until_a_workload_that_keeps_old_pods_has_none(kind, spec):
+def test_generated_object_stays_while_a_workload_may_have_old_pods(kind, spec):
     first, later = workload(kind, spec, OLD), workload(kind, spec, NEW, new=1)
     for there in (first, later):
         due, (note,) = select_due_after_wait(kubectl(), GENERATED, pairing(there, spec), [])
@@ -58,7 +58,7 @@ def test_it_stays_until_a_workload_that_keeps_old_pods_has_none(kind, spec):
     assert select_due_after_wait(kubectl(), GENERATED, pairing(workload(kind, spec, NEW), spec), [])[0] == GENERATED
 
 
-def test_it_goes_after_a_rollout_unless_that_was_paused_meanwhile():
+def test_generated_object_is_deleted_after_a_rollout_unless_paused():
     there = workload("Deployment", {}, OLD)
     assert select_due_after_wait(kubectl(), GENERATED, pairing(there, {}), [])[0] == GENERATED
     done, paused = workload("Deployment", {}, NEW), workload("Deployment", {"paused": True}, NEW, new=1)
@@ -72,7 +72,7 @@ def test_it_goes_after_a_rollout_unless_that_was_paused_meanwhile():
     ("kind", "version", "status"),
     [("ReplicaSet", "apps/v1", {"replicas": 1}), ("CronJob", "batch/v1", {"active": [{}]})],
 )
-def test_pods_whose_age_no_status_tells_keep_it(kind, version, status):
+def test_generated_object_stays_for_pods_of_unknown_age(kind, version, status):
     for now, due in ((status, []), ({}, GENERATED)):
         there = live(kind, version=version, status=now)
         pairs = (Pair(manifest(kind, version=version), there, address=there.address),)
@@ -80,7 +80,7 @@ def test_pods_whose_age_no_status_tells_keep_it(kind, version, status):
 
 
 @pytest.mark.parametrize("waits", [False, True])
-def test_a_delete_that_the_manifests_still_refer_to_says_so(waits):
+def test_deleting_a_referenced_object_gives_a_warning(waits):
     used = [Candidate(ObjectRef.of(each), each) for each in (OLD, NEW)]
     *old, new = warn_of_references(used, pairing(workload("Deployment", {}, OLD), {}), waits=waits)
     assert new.startswith(f"{NEW.address} is deleted, but Deployment.apps/t/db in the manifests still refers to it")

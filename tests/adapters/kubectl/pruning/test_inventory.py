@@ -41,7 +41,7 @@ def document(name: str, stack: str, objects: str, version: str = "", going: str 
     )
 
 
-def test_the_known_name_of_an_inventory() -> None:
+def test_inventory_name_is_stable() -> None:
     assert inventory_name("", "web") == "sluiceway-fe2582ff40821a0e"
 
 
@@ -66,14 +66,14 @@ def test_the_lines_are_sorted_by_code_unit_and_end_with_a_newline() -> None:
 
 
 @for_all(some(listed, 5))
-def test_what_is_written_reads_back(items: list[ObjectRef]) -> None:
+def test_listing_round_trips(items: list[ObjectRef]) -> None:
     read = parse_inventory(live(data={"objects": format_listing(items)})).refs
     assert set(read) == set(items)
     assert [line_of(item) for item in read] == format_listing(items).split("\n")[:-1]
 
 
 @for_all(some(listed, 3), words, words)
-def test_the_document_is_that_config_map_whatever_the_names(items: list[ObjectRef], name: str, stack: str) -> None:
+def test_document_is_a_valid_config_map_for_any_names(items: list[ObjectRef], name: str, stack: str) -> None:
     objects = format_listing(items)
     content = document(name, stack, objects).decode()
     first, rest = content.split("\n", 1)
@@ -96,12 +96,12 @@ def metadata_of(content: bytes) -> Any:
     return goyaml.load(content.decode().removeprefix("---\n"), refuse_tags=True, single_document=True)["metadata"]
 
 
-def test_the_version_that_was_read_is_the_one_that_may_be_written_over() -> None:
+def test_document_carries_the_resource_version_that_was_read() -> None:
     assert metadata_of(document("sluiceway-x", "web", "", "4711"))["resourceVersion"] == "4711"
 
 
 @for_all(builds(lambda drawn: list(dict.fromkeys(drawn)), some(listed, 3, 1)))
-def test_the_mark_tells_what_goes_from_what_stays(items: list[ObjectRef]) -> None:
+def test_leaving_mark_identifies_the_set_of_leaving_objects(items: list[ObjectRef]) -> None:
     marks = {
         compute_leaving_mark(items),
         compute_leaving_mark(items[1:]),
@@ -118,7 +118,7 @@ def test_the_mark_tells_what_goes_from_what_stays(items: list[ObjectRef]) -> Non
     }
 
 
-def test_the_document_names_no_namespace_and_holds_no_value() -> None:
+def test_document_has_no_namespace_and_no_values() -> None:
     holds = manifest(data={"k": CANARY})
     content = document("sluiceway-x", "web", format_listing([ObjectRef.of(holds)])).decode()
     assert "namespace" not in content
@@ -126,7 +126,7 @@ def test_the_document_names_no_namespace_and_holds_no_value() -> None:
 
 
 @for_all(one_of("", words, words, words), examples=60)
-def test_a_quoted_word_is_one_line_that_reads_back(word: str) -> None:
+def test_quoted_string_is_one_line_and_round_trips(word: str) -> None:
     written = quote_yaml(word)
     assert goyaml.load(f"k: {written}\n", single_document=True) == {"k": word}
     assert written.isprintable() or not word.isprintable()
@@ -146,7 +146,7 @@ def test_another_version_is_the_same_object_and_another_group_is_not() -> None:
         assert other.identity != one.identity
 
 
-def test_how_kubectl_is_told_of_it() -> None:
+def test_resource_name_has_kind_and_group() -> None:
     assert ObjectRef("apps/v1", "Deployment", "t", "web").resource == "Deployment.apps"
     assert ObjectRef("v1", "ConfigMap", None, "a").resource == "ConfigMap"
 
@@ -177,9 +177,7 @@ GOOD = '{"apiVersion":"v1","kind":"A","name":"a"}'
         (f"{GOOD}\n{'[' * 100_000}\n", 2),
     ]
 )
-def test_an_inventory_that_someone_edited_is_refused_at_its_line_and_never_read_as_less(
-    objects: str, line: int
-) -> None:
+def test_edited_inventory_is_refused_with_its_line(objects: str, line: int) -> None:
     with pytest.raises(UnreadableInventory) as caught:
         parse_inventory(live(data={"objects": objects}))
     assert caught.value.line == line
@@ -209,7 +207,7 @@ def test_only_the_config_map_of_that_name_is_the_inventory() -> None:
         assert not is_inventory(other, "sluiceway-x")
 
 
-def test_an_inventory_fits_by_its_bytes() -> None:
+def test_size_limit_counts_bytes() -> None:
     assert fits_in_config_map("x" * MAX_CONFIG_MAP_BYTES)
     assert not fits_in_config_map("x" * (MAX_CONFIG_MAP_BYTES + 1))
     assert fits_in_config_map("é" * (MAX_CONFIG_MAP_BYTES // 2))

@@ -64,12 +64,12 @@ def test_only_a_config_map_is_another_inventory(kind: str, users: list[str]) -> 
     assert [use.user for use in uses] == users
 
 
-def test_what_was_handed_over_is_kept_before_the_release_is_deployed() -> None:
+def test_object_handed_to_a_release_is_kept_before_that_is_deployed() -> None:
     (use,) = find_release_uses(kubectl_for(workplace(Answers([]))), [marked(by="kubectl-annotate")])
     assert (use.user, "meta.helm.sh/release-name-`" in use.advice) == (OWNED, True)
 
 
-def test_a_chart_that_cant_be_rendered_keeps_what_is_in_its_namespace() -> None:
+def test_unrenderable_chart_keeps_objects_in_its_namespace() -> None:
     chart = Stack("chart", "chart", "helm", {"release": "web", "namespace": "t"})
     place = replace(workplace(Answers([printed()])), neighbours=(chart,), objects_of=lambda _stack: None)
     candidates = [Candidate(manifest(), live(namespace=namespace)) for namespace in "tu"]

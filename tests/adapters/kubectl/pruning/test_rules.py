@@ -61,7 +61,7 @@ def looked_for(tmp_path: Path, listed: ObjectRef, stated: Manifest) -> bool:
     return not answers.outcomes
 
 
-def test_what_the_manifests_still_hold_is_not_missing(tmp_path: Path) -> None:
+def test_object_still_in_the_manifests_is_not_a_candidate(tmp_path: Path) -> None:
     assert not looked_for(tmp_path, ObjectRef("v1", "ConfigMap", None, "a"), manifest())
     assert not looked_for(
         tmp_path, ObjectRef("apps/v1beta1", "D", "t", "b"), manifest("D", "b", "t", version="apps/v1")
@@ -71,14 +71,14 @@ def test_what_the_manifests_still_hold_is_not_missing(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     "other", [manifest(name="b"), manifest("Secret"), manifest(namespace="t"), manifest(version="e.com/v1")]
 )
-def test_a_look_alike_in_the_manifests_is_another_object(tmp_path: Path, other: Manifest) -> None:
+def test_similar_object_in_the_manifests_does_not_prevent_a_candidate(tmp_path: Path, other: Manifest) -> None:
     assert looked_for(tmp_path, ObjectRef("v1", "ConfigMap", None, "a"), other)
 
 
 # what goes
 
 
-def test_what_the_stack_applied_and_nobody_else_needs_goes() -> None:
+def test_own_unused_object_is_deleted() -> None:
     judged = sorted_by([candidate(ours())], around(manifest(name="other")))
     assert [item.live.address for item in judged.deletes] == ["ConfigMap/t/a"]
     assert (judged.kept, judged.renamed, judged.notes) == ((), (), ())
@@ -95,7 +95,7 @@ def test_what_the_stack_applied_and_nobody_else_needs_goes() -> None:
         (ours(metadata={"finalizers": ["e.com/keep"]}), "finalizers (e.com/keep)"),
     ],
 )
-def test_what_takes_more_with_it_goes_with_a_warning(found: LiveObject, warning: str) -> None:
+def test_cascading_delete_gives_a_warning(found: LiveObject, warning: str) -> None:
     judged = sorted_by([candidate(found)], around())
     assert len(judged.deletes) == 1
     assert warning in " ".join(judged.notes)
@@ -135,7 +135,7 @@ def test_an_object_that_is_only_named_like_the_inventorys_namespace_is_deleted()
         ),
     ]
 )
-def test_what_is_kept_and_why(found: LiveObject, reason: str) -> None:
+def test_kept_object_has_a_note_with_the_reason(found: LiveObject, reason: str) -> None:
     assert reason in why(found)
     judged = sorted_by([candidate(found)], around())
     assert (judged.deletes, len(judged.kept)) == ((), 1)
@@ -154,7 +154,7 @@ def test_what_is_kept_and_why(found: LiveObject, reason: str) -> None:
         ours(metadata={"labels": {"sluiceway.dev/prune": "disabled"}}),
     ]
 )
-def test_what_only_looks_like_something_that_is_kept_goes(found: LiveObject) -> None:
+def test_object_that_only_resembles_a_protected_one_is_deleted(found: LiveObject) -> None:
     assert why(found) == ""
 
 
@@ -202,11 +202,11 @@ def test_a_definition_whose_kind_the_set_uses_is_kept(needs: Manifest, kept: boo
         (used("", "ConfigMap", "t", "b", "the inventory x"), False),
     ]
 )
-def test_what_another_stack_holds_is_kept(held: OtherUse, kept: bool) -> None:
+def test_object_used_by_another_stack_is_kept(held: OtherUse, kept: bool) -> None:
     assert why(ours(), around(holders=(held,))) == ("the inventory x uses it" if kept else "")
 
 
-def test_an_object_of_the_cluster_is_held_whatever_namespace_is_written() -> None:
+def test_cluster_scoped_object_is_in_use_whatever_namespace_is_listed() -> None:
     held = used("", "Namespace", "written", "shop", "the stack other")
     assert why(ours("Namespace", "shop", None), around(holders=(held,))) == "the stack other uses it"
 
@@ -223,9 +223,7 @@ def test_an_object_of_the_cluster_is_held_whatever_namespace_is_written() -> Non
         (ours(version="e.com/v1"), manifest(namespace="t", version="e.com/v2"), "home"),
     ]
 )
-def test_an_object_that_the_set_still_holds_is_never_a_delete(
-    found: LiveObject, spelled: Manifest, home: str | None
-) -> None:
+def test_object_still_in_the_set_is_never_deleted(found: LiveObject, spelled: Manifest, home: str | None) -> None:
     judged = sorted_by([candidate(found)], around(spelled, home=home))
     assert (judged.deletes, judged.kept, judged.notes) == ((), (), ())
     assert len(judged.renamed) == 1
@@ -234,7 +232,7 @@ def test_an_object_that_the_set_still_holds_is_never_a_delete(
 @for_each(
     [(manifest(), "home"), (manifest(namespace="other"), "t"), (manifest("Secret"), "t"), (manifest(name="b"), "t")]
 )
-def test_an_object_elsewhere_is_not_the_same(spelled: Manifest, home: str) -> None:
+def test_object_in_another_namespace_is_a_different_object(spelled: Manifest, home: str) -> None:
     assert not around(spelled, home=home).is_in_set(ours())
     assert len(sorted_by([candidate(ours())], around(spelled, home=home)).deletes) == 1
 
@@ -266,7 +264,7 @@ sets = some(
 
 
 @for_all(candidates, sets, places, examples=100)
-def test_only_what_the_own_manager_applied_and_the_set_does_not_hold_is_ever_a_delete(
+def test_only_own_objects_outside_the_set_are_ever_deleted(
     found: list[Candidate], held: list[Manifest], home: str | None
 ) -> None:
     judged = sorted_by(found, around(*held, home=home))
@@ -288,7 +286,7 @@ def test_only_what_the_own_manager_applied_and_the_set_does_not_hold_is_ever_a_d
 # files
 
 
-def test_the_file_that_is_read_names_each_object_as_it_was_listed() -> None:
+def test_prune_file_names_objects_as_listed() -> None:
     listed = [ObjectRef("apps/v1beta1", "Deployment", "t", "web"), ObjectRef("v1", "ConfigMap", None, "a")]
     assert format_prune_file(listed).decode() == (
         'apiVersion: "apps/v1beta1"\nkind: "Deployment"\nmetadata:\n  name: "web"\n  namespace: "t"\n'
@@ -298,14 +296,14 @@ def test_the_file_that_is_read_names_each_object_as_it_was_listed() -> None:
     assert format_prune_file([]) == b""
 
 
-def test_the_file_that_is_deleted_with_names_each_object_as_the_cluster_did_and_nothing_it_holds() -> None:
+def test_delete_file_has_live_identities_and_no_values() -> None:
     found = ours("Deployment", "web", "t", version="apps/v1", metadata={"labels": {"a": CANARY}}, spec={"x": CANARY})
     assert format_delete_file([found]).decode() == (
         'apiVersion: "apps/v1"\nkind: "Deployment"\nmetadata:\n  name: "web"\n  namespace: "t"\n'
     )
 
 
-def test_what_others_live_in_or_are_a_kind_of_is_deleted_last() -> None:
+def test_crds_and_namespaces_are_deleted_last() -> None:
     order = ["Namespace", "CustomResourceDefinition", "ConfigMap", "Secret"]
     content = format_delete_file(map(ours, order)).decode()
     found = [goyaml.load(part)["kind"] for part in content.split("---\n")]
@@ -316,7 +314,7 @@ hostile = text_of('ab"\\\n:-{}#&*\x00\x85\u2028é😀', 6, 1)
 
 
 @for_all(some(builds(ObjectRef, hostile, hostile, one_of(None, hostile), hostile), 3, 1))
-def test_names_of_any_kind_stay_one_word_each(listed: list[ObjectRef]) -> None:
+def test_arbitrary_names_round_trip_in_the_prune_file(listed: list[ObjectRef]) -> None:
     parts = format_prune_file(listed).decode().split("\n---\n")
     assert len(parts) == len(listed)
     for part, item in zip(parts, listed, strict=True):
@@ -331,7 +329,7 @@ def test_names_of_any_kind_stay_one_word_each(listed: list[ObjectRef]) -> None:
 # what the cluster answered
 
 
-def test_an_answer_is_paired_with_what_was_asked_and_the_rest_is_gone() -> None:
+def test_live_objects_are_paired_with_requested_refs() -> None:
     asked = [
         ObjectRef("v1", "ConfigMap", "t", "a"),
         ObjectRef("v1", "ConfigMap", None, "b"),
@@ -349,11 +347,11 @@ def test_an_answer_is_paired_with_what_was_asked_and_the_rest_is_gone() -> None:
 
 
 @for_each([live(namespace="other"), live(name="b"), live("Secret"), live(version="e.com/v1")])
-def test_an_answer_to_something_else_is_never_a_candidate(answer: LiveObject) -> None:
+def test_unrequested_object_is_never_a_candidate(answer: LiveObject) -> None:
     assert match_candidates([ObjectRef("v1", "ConfigMap", "t", "a")], [answer]) == []
 
 
-def test_one_answer_is_paired_once() -> None:
+def test_live_object_is_paired_once() -> None:
     asked = [ObjectRef("v1", "ConfigMap", None, "a"), ObjectRef("v1beta1", "ConfigMap", None, "a")]
     assert len(match_candidates(asked, [live()])) == 1
 
@@ -361,7 +359,7 @@ def test_one_answer_is_paired_once() -> None:
 # changed since it was judged
 
 
-def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_judged() -> None:
+def test_recreated_or_reapplied_object_counts_as_changed_since_preview() -> None:
     def at(uid: str, *entries: dict[str, Any]) -> LiveObject:
         return live(metadata=owned_by(*entries, uid=uid))
 
@@ -386,7 +384,7 @@ def test_an_object_that_was_made_anew_or_applied_again_is_not_the_one_that_was_j
         ("ConfigMap", "conf-production", False),
     ]
 )
-def test_what_is_generated_is_told_by_its_name(kind: str, name: str, generated: bool) -> None:
+def test_generated_object_is_recognised_by_its_name(kind: str, name: str, generated: bool) -> None:
     gone = Candidate(ObjectRef("v1", kind, None, name), live(kind, name))
 
     assert bool(find_generated([gone], [manifest(name="conf-00aa00aa")])) is generated
@@ -401,6 +399,6 @@ def test_what_is_generated_is_told_by_its_name(kind: str, name: str, generated: 
         (applied({"f:metadata": {"f:labels": {}}}, manager="labeller"), False),
     ],
 )
-def test_what_a_later_manager_applies_whole_is_kept(other: dict[str, Any], kept: bool) -> None:
+def test_object_fully_applied_by_a_later_manager_is_kept(other: dict[str, Any], kept: bool) -> None:
     shared = live(metadata=owned_by(applied(time="2026-02-01T00:00:00Z"), other))
     assert ("applies it too" in why(shared)) == kept

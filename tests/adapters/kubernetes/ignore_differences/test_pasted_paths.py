@@ -139,7 +139,7 @@ IMAGES = [("spec", "template", "spec", "containers", index, "image") for index i
         ("spec..containers[p*]", [True, False]),
     ]
 )
-def test_every_spelling_of_an_image(path: str, covered: list[bool]) -> None:
+def test_each_spelling_of_an_image_path_covers_the_right_containers(path: str, covered: list[bool]) -> None:
     assert list(map(rules("Deployment", path).paths_for(WEB).covers, IMAGES)) == covered
 
 
