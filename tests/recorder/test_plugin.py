@@ -35,7 +35,7 @@ def repo(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> Repo:
 
 
 @pytest.fixture
-def recorded(pytester: pytest.Pytester, repo: Repo) -> None:
+def recorded(pytester: pytest.Pytester, repo: Repo, few_plugins: None) -> None:  # noqa: ARG001 - sets up first
     """The repo's scenario has its recording and its snapshot: recorded for the first test, copied for the others."""
     if not ONCE:
         record(pytester, "once", passed=1)
