@@ -106,12 +106,8 @@ def sync(
 
 
 def compare_versions(
-    old_version: Annotated[
-        str, typer.Argument(metavar="A", help="A recorded version, such as v1.34.0.")
-    ],
-    new_version: Annotated[
-        str, typer.Argument(metavar="B", help="Another version of the same tool.")
-    ],
+    one: Annotated[str, typer.Argument(metavar="A", help="A recorded version, such as v1.34.0.")],
+    other: Annotated[str, typer.Argument(metavar="B", help="Another version of the same tool.")],
     names: Names = None,
     home: Home = Path(),
 ) -> None:
@@ -121,6 +117,8 @@ def compare_versions(
     """
     from recorder.commands.compare import compare  # noqa: PLC0415 - only this command needs it
 
+    # The parameters keep their released names, which are the names of the arguments.
+    old_version, new_version = one, other
     scenarios, exit_code = _select(home, names or (), [old_version, new_version], unlisted=True)
     differences = []
     compared_count = 0

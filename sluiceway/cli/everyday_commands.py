@@ -208,7 +208,7 @@ def deploy(  # noqa: PLR0913 - each parameter is an option
 def schema(
     _args: Arguments,
     output: "Output",
-    name: Annotated[
+    which: Annotated[
         SchemaName,
         typer.Argument(
             metavar="|".join(SchemaName),
@@ -219,7 +219,7 @@ def schema(
     """Print the JSON Schema of sluiceway.yaml or of the output."""
     from sluiceway.commands import schema
 
-    return schema.run(output, name)
+    return schema.run(output, which)
 
 
 @command(
@@ -230,7 +230,7 @@ def schema(
 def demo(
     args: Arguments,
     output: "Output",
-    only_command: Annotated[
+    act: Annotated[
         DemoCommand | None,
         typer.Argument(
             metavar="COMMAND", help="Show only one command: preview, drift, diff or deploy."
@@ -243,4 +243,4 @@ def demo(
     """
     from sluiceway.commands import demo
 
-    return demo.run(args, output, only_command)
+    return demo.run(args, output, act)
