@@ -129,7 +129,8 @@ def test_sigterm_in_the_middle_of_an_apply(repo: TofuRepo) -> None:
     repo.hook(f'echo $$ >> "{sessions}"')
 
     with repo.start("deploy", "app", f"--hash={approved}", "--format=json") as process:
-        until(lambda: "first" in repo.items() or process.poll() is not None)
+        # The provider may still be writing the file, so it is not read here.
+        until(lambda: (repo.machine / "shelf/first.json").exists() or process.poll() is not None)
         process.send_signal(signal.SIGTERM)
         ended = repo.ended(process)
 
