@@ -66,11 +66,11 @@ def test_a_chart_beside_the_stack_and_one_out_of_the_repo(shop: HelmRepo) -> Non
     for command in ("check", "preview"):
         answer = shop.run(command, "--format=json")
         assert answer.code == 2
-        assert "leads out of the repo" in answer.out + answer.err
+        assert "is outside the repo" in answer.out + answer.err
     (shop.root / "app" / "linked").symlink_to(outside)
     shop.configure(shop.stack(chart="./linked"))
     linked = shop.run("check")
-    assert "leads out of the repo" in linked.out + linked.err
+    assert "is outside the repo" in linked.out + linked.err
     assert shop.preview().argv("diff") == []
 
 
