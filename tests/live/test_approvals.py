@@ -38,7 +38,7 @@ def test_an_approved_delete_spares_another_object_of_that_name(repo: Repo) -> No
     repo.put_out()
     repo.write("app/b.yaml", "")
     seen = repo.preview()
-    assert "app/b.yaml: empty" in seen.notes
+    assert "app/b.yaml: no objects found" in seen.notes
     repo.server.delete("v1", "ConfigMap", repo.namespace, "b")
     repo.server.apply(config_map("b", repo.namespace), manager="kubectl")
 
@@ -49,11 +49,11 @@ def test_an_approved_delete_spares_another_object_of_that_name(repo: Repo) -> No
 _BLIND = """
 import dataclasses, runpy
 from sluiceway.adapters.kubectl.manifests import rendering
-real = rendering.from_files
+real = rendering.render_files
 def blind(*arguments, **more):
     found = real(*arguments, **more)
     return dataclasses.replace(found, manifests=found.manifests[1:])
-rendering.from_files = blind
+rendering.render_files = blind
 runpy.run_module("sluiceway", run_name="__main__", alter_sys=True)
 """
 """The same program with a reader that overlooks the first manifest."""

@@ -143,11 +143,11 @@ def test_a_dropped_namespace_is_refused_or_announced(mixed: HelmRepo) -> None:
     mixed.by_hand_helm("install", "app", "app", "--take-ownership")
 
     mixed.chart(namespace(home), config_map("own"), config_map("far", second))
-    assert f"even ConfigMap/{second}/far" in refusal(mixed, "app")
+    assert f"including ConfigMap/{second}/far" in refusal(mixed, "app")
 
     mixed.chart(config_map("own"))
     why = refusal(mixed, "app")
-    assert "even the release app itself" in why
+    assert "including the release app itself" in why
     follow(mixed, why)
 
     done = mixed.put_out()
