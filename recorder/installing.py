@@ -29,6 +29,8 @@ _CONDA_PACKAGES = {
     "etcd": "etcd",
     "crane": "crane",
     "rclone": "rclone",
+    "sops": "go-sops",
+    "age-keygen": "age",
     tools.AWS_PROVIDER: "terraform-provider-aws",
     **dict.fromkeys(tools.CONTROL_PLANE, "kubernetes-server"),
 }

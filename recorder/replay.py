@@ -171,6 +171,7 @@ class _Replayer:
         recording = self.result.recording
         run = _StepRun(recording, step, self.scratch, capture_inputs=self.scenario.show_inputs)
         run.player.show_values = self.scenario.show_values
+        run.player.wants_values = self.scenario.values and not self.old_format
         run.player.old_format = self.old_format
         try:
             run.play(discovered)
@@ -215,6 +216,7 @@ class _Replayer:
         """
         can_show_more = (
             first_run.player.has_hidden_values
+            and not self.scenario.values
             and any(row.changes for row in first_run.player.rows)
             and first_run.step.action != "deploy"
             and not first_run.replay.missing

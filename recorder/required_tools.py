@@ -72,6 +72,8 @@ def for_recording(scenario: Scenario, version: str, cluster_kind: str) -> list[R
     if any(tool == "helm" for tool, _ in requirements):
         requirements += _for_helpers(tools.PLUGIN)
     requirements += _for_helpers(*list_providers(scenario))
+    if scenario.needs_sops:
+        requirements += _for_helpers("sops")
 
     service_programs = {SERVICES[name].process[0] for name in scenario.services}
     requirements += _for_helpers(*sorted(service_programs - {"python"}))

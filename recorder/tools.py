@@ -54,6 +54,7 @@ FLOORS = {
     "kind": ">=0.33.0",
     "crane": ">=0.20.0",
     "rclone": ">=1.65.0",
+    "sops": ">=3.9.0",
     PULUMI_SDK: "3.272.0",
     AWS_PROVIDER: "6.46.0",
     MOTO: "5.2.7",
@@ -65,7 +66,11 @@ FLOORS = {
 _FULL_VERSION = re.compile(r"\bv?(\d+\.\d+\.\d+)(?!\.?\d)")
 _SHORT_VERSION = re.compile(r"(?<![\w.])v?(\d+\.\d+)(?!\.?\d)")
 
-_NO_UPDATE_CHECK = {"CHECKPOINT_DISABLE": "1", "PULUMI_SKIP_UPDATE_CHECK": "1"}
+_NO_UPDATE_CHECK = {
+    "CHECKPOINT_DISABLE": "1",
+    "PULUMI_SKIP_UPDATE_CHECK": "1",
+    "SOPS_DISABLE_VERSION_CHECK": "1",
+}
 _GO_ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
 _AWS_PROVIDER_GLOB = "*/plugins/registry.terraform.io/hashicorp/aws/*/*/terraform-provider-*"
 _KUBERNETES_RELEASES = "https://kubernetes.io/releases/download/"
@@ -107,6 +112,8 @@ _PROGRAMS = (
         "kind", "kind", ("version",), "https://kind.sigs.k8s.io/docs/user/quick-start/#installation"
     ),
     Tool("crane", "crane", ("version",), "https://github.com/google/go-containerregistry#crane"),
+    Tool("sops", "sops", ("--version",), "https://getsops.io/docs/#download"),
+    Tool("age-keygen", "age", ("--version",), "https://github.com/FiloSottile/age#installation"),
     Tool("rclone", "rclone", ("version",), "https://rclone.org/install/"),
     Tool(
         "terraform", "terraform", ("version",), "https://developer.hashicorp.com/terraform/install"
@@ -238,6 +245,9 @@ def read_version(name: str, path: Path, environment: Mapping[str, str] = os.envi
         return PROVIDERS[name] if os.access(executable, os.X_OK) else None
     if name == AWS_PROVIDER:
         return path.parents[1].name
+    if name == "age-keygen":
+        # A build from source prints "(devel)" as its version, and any version will do.
+        return "1.0.0" if os.access(executable, os.X_OK) else None
 
     cache_key = (str(executable), stat.st_mtime_ns, stat.st_size)
     if cache_key in _version_cache:

@@ -52,6 +52,9 @@ def require_tools(job: RecordingJob) -> None:
     for provider in list_providers(scenario):
         job.resources.find_tool(provider, FLOORS[provider])
 
+    if scenario.needs_sops:
+        job.resources.tool_directory("sops", FLOORS["sops"])
+
     problem = job.resources.describe_missing_program(
         job.cluster_kind, job.kubernetes_minor, job.node_count, scenario.services
     )

@@ -244,6 +244,8 @@ class _TakePlayer:
         resources = self.job.resources
         variables = resources.base_environment(tool, version, home, temp_directory)
         variables |= self.service_variables
+        if self.scenario.needs_sops:
+            variables["PATH"] += f":{resources.tool_directory('sops', FLOORS['sops'])}"
 
         if plugin_directory := variables.get("HELM_PLUGINS"):
             # `helm env` prints this path, and only paths inside the take have a placeholder.

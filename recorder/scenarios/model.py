@@ -38,6 +38,7 @@ _KEYS: Final = (
     "git",
     "showValues",
     "showInputs",
+    "values",
     "stacks",
     "steps",
 )
@@ -70,6 +71,8 @@ class Scenario:
     """Globs that replace ``dashboard.showValues``. They affect snapshots but not recordings."""
     show_inputs: bool = False
     """Whether snapshots include the private files that commands name. Recordings never do."""
+    values: bool = field(default=False, kw_only=True)
+    """Whether steps are replayed with ``--values``. That affects snapshots but not recordings."""
     git: bool = field(default=False, kw_only=True)
     """Whether the repo is a git checkout that tracks every file that is not ignored."""
     document: LocatedNode | None = field(default=None, compare=False, repr=False, kw_only=True)
@@ -102,6 +105,7 @@ class Scenario:
             pods="pods" in fields and fields["pods"].one_of(("ready", "pending")) == "ready",
             show_values=fields["showValues"].strings() if "showValues" in fields else None,
             show_inputs=parse_flag(fields, "showInputs"),
+            values=parse_flag(fields, "values"),
             git=parse_flag(fields, "git"),
             document=document,
         )
@@ -132,6 +136,12 @@ class Scenario:
             if isinstance(step, ActionStep) and step.action not in _ACTIONS_WITHOUT_CLUSTER:
                 return True
         return False
+
+    @property
+    def needs_sops(self) -> bool:
+        """Whether a step sets one of sops's variables, even to an empty string."""
+        steps = [step for step in self.steps if isinstance(step, ActionStep)]
+        return any(name.startswith("SOPS_") for step in steps for name, _ in step.environment)
 
     @property
     def digest(self) -> str:

@@ -70,6 +70,8 @@ class Player(Host):
     show_values: tuple[str, ...] | None = None
     """Globs that replace the repo's ``dashboard.showValues``."""
     shows_all_values: bool = False
+    wants_values: bool = False
+    """Play as with ``--values``."""
     old_format: bool = False
     """Play as for a snapshot of format 1: no shown values, no masking in rows, no environment."""
 
@@ -125,6 +127,7 @@ class Player(Host):
             requests=_MAX_PARALLEL_REQUESTS if step.parallel else 1,
             scanning=step.parallel and step.action in ("preview", "drift"),
             wait=step.wait,
+            wants_values=self.wants_values,
         )
         if self.old_format:
             return job

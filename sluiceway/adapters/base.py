@@ -11,11 +11,13 @@ from types import TracebackType
 from typing import Any, Protocol, Self, runtime_checkable
 
 from sluiceway.model.changes import Change, Diff
+from sluiceway.model.facts import Facts
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
+from sluiceway.model.settings import Outputs, SettingValue
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
 
@@ -106,6 +108,14 @@ class Workplace:
     """The approved hash, if it is known before the preview. Use it only to save work."""
     objects_of: Callable[[Stack], Sequence[str] | None] = lambda _stack: ()
     """Returns another stack's addresses from ``ListsObjects``, or None if listing them fails."""
+    wants_values: bool = False
+    """Whether to set ``Change.sides``. That must run no further command, and change no hash."""
+    wants_facts: bool = False
+    """Whether a rule needs ``Preview.facts``. Finding them may run further commands."""
+    settings: Mapping[str, SettingValue] = field(default_factory=dict, repr=False, compare=False)
+    """The values of the stack's ``set``, by key. The secret ones are already masked."""
+    outputs_of: Callable[[Stack], Outputs | Failure | None] = lambda _stack: None
+    """Returns another stack's outputs from ``GivesOutputs``, or None if its tool has none."""
 
     @property
     def directory(self) -> Path:
@@ -165,6 +175,15 @@ class Preview:
         default=None, repr=False, compare=False
     )
     """Returns other seals that an approval may have. Called only if the approved hash differs."""
+    facts: Facts | None = None
+    """Set if ``Workplace.wants_facts`` is. Without it, ``autoDeploy`` never applies."""
+    inputs: tuple[Any, ...] = field(default=(), repr=False, compare=False)
+    """With ``wants_values``, the trees of values files, variables or config, marked like a side.
+
+    The runtime looks for secrets in them, and hides those wherever they are rendered.
+    """
+    changed_outputs: tuple[str, ...] = ()
+    """The outputs that the deploy would add, change or remove, or whose values are unknown."""
 
     def hash_with(self, drift: tuple[Change, ...] = ()) -> str:
         """Return the hash of a row that has these changes and ``drift``."""

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from sluiceway.model.order import sort_by_code_unit
+from sluiceway.model.sides import FieldSides
 
 __all__ = [
     "Change",
@@ -91,6 +92,15 @@ class Change:
     """The changed keys in readable form. In drift, they describe what was done outside the code."""
     only_stored: bool = False
     """True for a hook that this deploy stores but does not run. Not hashed, and not in the JSON."""
+    computed_keys: tuple[str, ...] = ()
+    """The changed keys that the code doesn't set, and that only become unknown. Not hashed."""
+    deferred_keys: tuple[str, ...] = ()
+    """The changed keys that the code sets, to a value that is not known yet. Not hashed."""
+    sides: tuple[FieldSides, ...] | None = field(default=None, repr=False, compare=False)
+    """The values of the changed fields, if ``Workplace.wants_values`` is set. Not hashed.
+
+    A create has one item with an empty path, for all that the code states. A delete needs none.
+    """
 
     def __post_init__(self) -> None:
         # An inconsistent change is a bug in an adapter, and never caused by a tool's output.

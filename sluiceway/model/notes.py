@@ -13,6 +13,8 @@ VALUES_NOT_COVERED = "values-not-covered"
 CLUSTER_NOT_TIED = "cluster-not-tied"
 SHARED_OBJECTS = "shared-objects"
 REFUSED = "refused"
+BLOCKED = "blocked"
+NEEDS_APPROVAL = "needs-approval"
 
 # The note that a stack no longer has the approved hash. The id says which cause it suggests.
 MOVED = "moved"

@@ -12,8 +12,19 @@ from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Destination
 
-State = Literal["pending", "drift", "in-sync", "preview-failed"]
+State = Literal["pending", "drift", "in-sync", "preview-failed", "waiting"]
 Outcome = Literal["deployed", "in-sync", "moved", "refused", "failed"]
+Blocker = Literal["hold", "protect", "destroy"]
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitedOutput:
+    """An output of another stack that is missing, or that a pending deploy changes."""
+
+    stack: str
+    output: str
+    """The name, or an empty string for all outputs of the stack."""
+    cause: Literal["missing", "changing"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +70,16 @@ class Row:
     excused: bool = False
     """True if nobody asked for this stack, so its failures do not fail the run."""
     destination: Destination | None = None
+    waits_for: tuple[AwaitedOutput, ...] = ()
+    """What a row in the state ``waiting`` needs before it can be previewed."""
+    destroys: bool = False
+    """True if the row retires its stack."""
+    blocked_by: Blocker | None = None
+    """The key that keeps this row from being deployed. It then has no hash, and a note says why."""
+    auto_deploy: bool | None = None
+    """Whether ``autoDeploy`` lets the row go out. None if the stack has no such rules."""
+    changed_outputs: tuple[str, ...] = ()
+    """The outputs that a deploy of this row would add, change or remove."""
 
     @property
     def failed(self) -> bool:

@@ -8,8 +8,11 @@ under the key ``sops``.
 import json
 import re
 import shlex
+from typing import Literal
 
 from sluiceway.model.reasons import Reason
+
+Format = Literal["yaml", "json", "dotenv", "ini", "binary"]
 
 MARKER = "ENC[AES256_GCM,"
 ENCRYPTED = "is encrypted with SOPS"
@@ -46,6 +49,21 @@ def is_encrypted_file(content: str) -> bool:
     except (ValueError, RecursionError):
         return bool(_DOTENV_OR_INI_METADATA.search(content)) or _has_yaml_metadata(content)
     return isinstance(tree, dict) and is_metadata(tree.get("sops"))
+
+
+def detect_format(file_name: str, content: str) -> Format:
+    """Return the format in which an encrypted file is stored. Its name alone may not tell."""
+    try:
+        tree = json.loads(content)
+    except (ValueError, RecursionError):
+        if _has_yaml_metadata(content):
+            return "yaml"
+        return "dotenv" if re.search("^sops_mac=", content, re.MULTILINE) else "ini"
+
+    is_one_value = (
+        isinstance(tree, dict) and tree.keys() == {"data", "sops"} and isinstance(tree["data"], str)
+    )
+    return "binary" if is_one_value and not file_name.endswith(".json") else "json"
 
 
 def is_metadata(node: object) -> bool:

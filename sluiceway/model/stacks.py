@@ -4,7 +4,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
-__all__ = ["Destination", "Origin", "Problem", "Stack"]
+from sluiceway.model.settings import Setting
+
+__all__ = ["AutoDeployRule", "Destination", "Origin", "Problem", "Rules", "Stack"]
 
 Origin = Literal["entry", "found", "unasked"]
 """How a stack became known.
@@ -13,6 +15,29 @@ Origin = Literal["entry", "found", "unasked"]
 - ``found``: discovery found it.
 - ``unasked``: discovery found it, but ``sluiceway.yaml`` lists only stacks of other tools.
 """
+
+
+@dataclass(frozen=True, slots=True)
+class AutoDeployRule:
+    """One item of ``autoDeploy``: changes that need no approval."""
+
+    ops: tuple[str, ...]
+    type: str | None = None
+    """A glob. Only a rule for updates may omit it."""
+    paths: tuple[str, ...] | None = None
+    """Patterns as in ``showValues``. None allows every field."""
+
+
+@dataclass(frozen=True, slots=True)
+class Rules:
+    """What may be deployed, and what needs an approval. Inherited keys are already merged in."""
+
+    protect: tuple[str, ...] = ()
+    unprotect: tuple[str, ...] = ()
+    hold: str = ""
+    """Why no deploy may go out, or an empty string."""
+    auto_deploy: tuple[AutoDeployRule, ...] | None = None
+    """None if no ``autoDeploy`` applies to the stack."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +61,17 @@ class Stack:
     drift_enabled: bool = False
     env_file: str | None = None
     origin: Origin = "entry"
+    target: str | None = None
+    target_env_file: str | None = None
+    settings: tuple[Setting, ...] = ()
+    """The keys of ``set``. Each stack whose outputs they read is also in ``depends_on``."""
+    rules: Rules = Rules()
+    destroy: bool = False
+
+    @property
+    def env_files(self) -> tuple[str, ...]:
+        """The target's env file and the stack's own, in the order in which they apply."""
+        return tuple(file for file in (self.target_env_file, self.env_file) if file)
 
 
 @dataclass(frozen=True, slots=True)

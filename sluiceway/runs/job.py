@@ -51,6 +51,7 @@ class Job:
     seal_key: str = field(default="", repr=False)
     wait: bool | None = None
     scanning: bool = False
+    wants_values: bool = False
     concurrency: int = 1
     """How many stacks are previewed concurrently."""
     requests: int = 1
@@ -124,6 +125,8 @@ class Job:
                 seal_key=self.seal_key,
                 wait=self.wait,
                 scanning=self.scanning,
+                wants_values=self.wants_values,
+                wants_facts=bool(stack.rules.protect or stack.rules.auto_deploy),
                 requests=self.requests,
                 conceal=host.masker.add,
                 spare=host.masker.exempt,

@@ -23,6 +23,7 @@ from sluiceway.model.rows import Row, State
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.job import Job
+from sluiceway.runs.values import drop_sides
 
 _MISSING_DEPENDENCY_DETAILS = ("namespace-missing", "kind-unknown", "needs-earlier-object")
 """Failures in which the cluster lacks something that another stack may create."""
@@ -143,7 +144,7 @@ def run_preview(  # noqa: PLR0913 - all but three are options
     row = job.mask_row(replace(row, destination=destination))
     row = _keep_secrets_out_of_hash(row, preview, unmasked_diff)
     row = _note_limits_of_approval(row, preview)
-    return PreviewResult(row, preview, unmasked_diff)
+    return PreviewResult(drop_sides(row), preview, unmasked_diff)
 
 
 def build_failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> Row:
@@ -176,6 +177,7 @@ def _build_row(stack: Stack, preview: Preview) -> Row:
         upkeep=preview.upkeep,
         footprint=preview.footprint,
         running=preview.running,
+        changed_outputs=preview.changed_outputs,
     )
 
 

@@ -99,13 +99,17 @@ def read_rows_file(
 
 
 def dump(content: ShardFile) -> str:
-    document = asdict(content, dict_factory=_add_note_ids)
+    document = asdict(content, dict_factory=_stored_fields)
     return json.dumps({"version": _VERSION, **document}, default=datetime.isoformat)
 
 
-def _add_note_ids(items: list[tuple[str, Any]]) -> dict[str, Any]:
-    """Return the fields of a dataclass. Notes are written as strings, so a row lists their ids."""
+def _stored_fields(items: list[tuple[str, Any]]) -> dict[str, Any]:
+    """Return the fields of a dataclass. Notes are written as strings, so a row lists their ids.
+
+    The values of a change are never written.
+    """
     fields = dict(items)
+    fields.pop("sides", None)
     if "notes" in fields:
         fields["note_ids"] = [get_note_id(note) for note in fields["notes"]]
     return fields

@@ -14,7 +14,7 @@ from pydantic import BaseModel, ConfigDict, Field
 from sluiceway.model.changes import Change, Edit, EditOp, Holder, Op, ShownValue, Tracking
 from sluiceway.model.notes import CLUSTER_NOT_TIED, SHARED_OBJECTS, VALUES_NOT_COVERED, Note
 from sluiceway.model.reasons import Detail, Kind, Reason
-from sluiceway.model.rows import Footprint, Outcome, Row, State
+from sluiceway.model.rows import AwaitedOutput, Blocker, Footprint, Outcome, Row, State
 from sluiceway.model.stacks import Destination
 
 _LEGACY_NOTE_IDS = {
@@ -97,6 +97,8 @@ class _StoredChange(Stored):
     unchecked: bool
     edits: list[_StoredEdit]
     only_stored: bool
+    computed_keys: list[str] = []
+    deferred_keys: list[str] = []
 
 
 class _StoredReason(Stored):
@@ -126,6 +128,14 @@ class _StoredDestination(Stored):
     is_explicit: bool
 
 
+class _StoredAwaitedOutput(Stored):
+    target = AwaitedOutput
+
+    stack: str
+    output: str
+    cause: Literal["missing", "changing"]
+
+
 class StoredRow(Stored):
     """A row. Its notes are plain strings, and ``note_ids`` lists their ids in the same order."""
 
@@ -151,6 +161,11 @@ class StoredRow(Stored):
     excused: bool = False
     running: bool | None = None
     destination: _StoredDestination | None = None
+    waits_for: list[_StoredAwaitedOutput] = []
+    destroys: bool = False
+    blocked_by: Blocker | None = None
+    auto_deploy: bool | None = None
+    changed_outputs: list[str] = []
     footprint: _StoredFootprint = Field(
         default_factory=lambda: _StoredFootprint(where="", addresses=[])
     )

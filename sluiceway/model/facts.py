@@ -1,0 +1,28 @@
+"""What an adapter reports so that ``protect`` and ``autoDeploy`` can be decided without it."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+__all__ = ["Collateral", "Facts"]
+
+
+@dataclass(frozen=True, slots=True)
+class Collateral:
+    """An object that is deleted along with a change, such as a claim in a deleted namespace."""
+
+    address: str
+    type: str
+
+
+@dataclass(frozen=True, slots=True)
+class Facts:
+    """What a deploy does beyond the changes of its row. None of it is hashed."""
+
+    is_first_deploy: bool
+    """Whether the stack has never been deployed here, or that can't be told."""
+    code_types: tuple[str, ...] = ()
+    """The types of all that runs code during the deploy: provisioners, actions, Jobs and hooks."""
+    overwritten: tuple[str, ...] = ()
+    """The addresses at which the deploy undoes a change or a delete that was made by hand."""
+    collateral: Mapping[str, tuple[Collateral, ...] | None] = field(default_factory=dict)
+    """What each change takes along, by its address. None means that it could not be read."""
