@@ -47,6 +47,8 @@ class WorkflowRun:
     """Also False if the event doesn't describe the repository, as on a schedule."""
     default_branch: str = ""
     """Empty if the event doesn't describe the repository."""
+    visibility: str = ""
+    """``public``, ``private`` or ``internal``. Empty if the event doesn't say."""
 
     @classmethod
     def from_arguments(cls, args: Arguments) -> Self:
@@ -70,6 +72,7 @@ class WorkflowRun:
             payload=payload,
             fork=fork,
             default_branch=default_branch,
+            visibility=_read_visibility(payload),
         )
 
     @property
@@ -95,6 +98,39 @@ class WorkflowRun:
                 "this command works only in a GitHub Actions job: GITHUB_RUN_ID is not set"
             )
         return self.attempt
+
+    def check_values_allowed(self, *, allow_internal: bool) -> str | None:
+        """Return why this run must not show values, or None."""
+        if self.visibility == "private" or (self.visibility == "internal" and allow_internal):
+            return None
+        if self.visibility == "internal":
+            return (
+                "this repository is internal, so the whole enterprise can read its runs. "
+                "To show values to all of them, set `scan.values: internal` in sluiceway.yaml"
+            )
+        if self.visibility == "public":
+            return "this repository is public, so anyone can read the log and summary of its runs"
+        return "GitHub does not say that this repository is private, so anyone may read its runs"
+
+
+def require_values_allowed(args: Arguments, *, allow_internal: bool) -> None:
+    """Raise ``UsageProblem`` if ``--values`` is used in a job whose output is not private."""
+    if not args.github:
+        return
+    if problem := WorkflowRun.from_arguments(args).check_values_allowed(
+        allow_internal=allow_internal
+    ):
+        raise UsageProblem(f"--values is refused in GitHub Actions: {problem}")
+
+
+def _read_visibility(payload: Mapping[str, Any]) -> str:
+    match payload.get("repository"):
+        case {"private": False}:
+            return "public"
+        # `private` alone proves too little, because it is also true for an internal repository.
+        case {"visibility": str(visibility)}:
+            return visibility
+    return ""
 
 
 def _read_attempt(environ: Mapping[str, str]) -> Attempt | None:
