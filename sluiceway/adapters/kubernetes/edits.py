@@ -12,11 +12,13 @@ from itertools import islice, product
 from typing import Any, Literal
 
 from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping
+from sluiceway.adapters.kubernetes.sides import SideBuilder
 from sluiceway.adapters.kubernetes.tree_diff import Difference, Side, TreeDiff
 from sluiceway.model.changes import Change, Edit, EditOp, ShownValue
 from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.paths import Path, ancestors, is_within, write_path
 from sluiceway.model.show_values import to_readable_value
+from sluiceway.model.sides import FieldSides
 from sluiceway.model.trees import MISSING, changed_paths
 
 ShowsValue = Callable[[str], bool]
@@ -48,6 +50,8 @@ class Edits:
         self._tree_diff = TreeDiff(live)
         self._is_secret = live.is_secret
         self._shows = shows
+        self._before = before
+        self._after = after
         differences = self._tree_diff.differences(Side(before), Side(after))
         self._differences = sorted(differences, key=_display_order)
 
@@ -62,25 +66,24 @@ class Edits:
     def at_keys(self, keys: Iterable[str], index_base: IndexBase) -> tuple[Edit, ...]:
         """Return only the edits that explain ``keys``, if the trees differ in more than those."""
         wanted_keys = set(keys)
-        assigned_keys = self._assign_keys(wanted_keys, index_base)
-        # If all keys of an atomic list are wanted, so are all of its edits.
-        wanted_lists = {
-            atomic_list.new.path
-            for atomic_list in self._tree_diff.atomic_lists
-            if wanted_keys.issuperset(_changed_keys(atomic_list, index_base))
-        }
-
         edits = []
-        for index, difference in enumerate(self._differences):
-            if _starts_with_any(difference.new.path, wanted_lists):
-                edits.append(self._build_edit(difference, assigned_keys.get(index, ())))
-            elif index in assigned_keys:
-                edit = self._build_edit(difference, assigned_keys[index])
-                # Whoever wrote one field of an item that the code removes did not add the item.
-                if index_base == "before" and _is_partial_removal(difference, wanted_keys):
-                    edit = replace(edit, op="change", parts=())
-                edits.append(edit)
+        for difference, own_keys, is_in_wanted_list in self._select(wanted_keys, index_base):
+            edit = self._build_edit(difference, own_keys)
+            # Whoever wrote one field of an item that the code removes did not add the item.
+            may_be_partial = index_base == "before" and not is_in_wanted_list
+            if may_be_partial and _is_partial_removal(difference, wanted_keys):
+                edit = replace(edit, op="change", parts=())
+            edits.append(edit)
         return tuple(edits)
+
+    def all_sides(self) -> tuple[FieldSides, ...]:
+        """Return the values of every edit, in the same order and with the same paths."""
+        return self._build_sides(self._differences)
+
+    def sides_at_keys(self, keys: Iterable[str], index_base: IndexBase) -> tuple[FieldSides, ...]:
+        """Return the values of the edits that :meth:`at_keys` returns."""
+        selected = self._select(set(keys), index_base)
+        return self._build_sides([difference for difference, _, _ in selected])
 
     def with_owner_edits(self, change: Change, index_base: IndexBase) -> Change:
         """Return ``change`` with each of its holders given the edits of the fields that it owns."""
@@ -90,9 +93,13 @@ class Edits:
         )
         return replace(change, holders=holders)
 
-    def to_drift(self, change: Change, index_base: IndexBase) -> Change:
+    def to_drift(
+        self, change: Change, index_base: IndexBase, *, with_sides: bool = False
+    ) -> Change:
         """Return ``change`` as drift, with the edits that were made outside the code."""
         change = replace(change, edits=self.at_keys(change.changed_keys, index_base))
+        if with_sides:
+            change = replace(change, sides=self.sides_at_keys(change.changed_keys, index_base))
         return as_drift(self.with_owner_edits(change, index_base))
 
     def values_shown_by_name(self) -> Iterator[ShownValue]:
@@ -105,6 +112,32 @@ class Edits:
                 key = write_path(leaf.path)
                 if not self._shows(key):
                     yield replace(value, path=key)
+
+    def _select(
+        self, keys: set[str], index_base: IndexBase
+    ) -> Iterator[tuple[Difference, Sequence[str], bool]]:
+        """Yield the differences for ``keys``, each with its keys and whether its list is wanted."""
+        assigned_keys = self._assign_keys(keys, index_base)
+        # If all keys of an atomic list are wanted, so are all of its edits.
+        wanted_lists = {
+            atomic_list.new.path
+            for atomic_list in self._tree_diff.atomic_lists
+            if keys.issuperset(_changed_keys(atomic_list, index_base))
+        }
+        for index, difference in enumerate(self._differences):
+            is_in_wanted_list = _starts_with_any(difference.new.path, wanted_lists)
+            if is_in_wanted_list or index in assigned_keys:
+                yield difference, assigned_keys.get(index, ()), is_in_wanted_list
+
+    def _build_sides(self, differences: Sequence[Difference]) -> tuple[FieldSides, ...]:
+        builder = SideBuilder(
+            self._tree_diff,
+            self._differences,
+            before=self._before,
+            after=self._after,
+            is_secret=self._is_secret,
+        )
+        return builder.build(differences)
 
     def _assign_keys(self, keys: Iterable[str], index_base: IndexBase) -> dict[int, list[str]]:
         """Return the keys that each difference explains, by the index of the difference.
@@ -179,7 +212,10 @@ class Edits:
 
 
 def as_drift(change: Change) -> Change:
-    """Turn a deploy's change into the drift that it reverts: opposite edits, and no values."""
+    """Turn a deploy's change into the drift that it reverts: opposite edits, and no values.
+
+    The sides stay as they are: what is there now, and what the repair makes of it.
+    """
     holders = tuple(replace(holder, edits=_reverse(holder.edits)) for holder in change.holders)
     return replace(change, values=(), edits=_reverse(change.edits), holders=holders)
 

@@ -1,14 +1,18 @@
 """Finds the context that kubectl and helm will use, without starting them.
 
-A kubeconfig also contains credentials. This module takes nothing from it but ``current-context``.
+A kubeconfig also contains credentials. This module takes nothing from it but ``current-context``
+and the addresses of servers.
 """
 
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from pathlib import Path
+from typing import Any, NamedTuple
 
 from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes.objects import as_list, as_mapping, as_string
 from sluiceway.model.stacks import Destination, Stack
 
 HELM_CONTEXT_VARIABLE = "HELM_KUBECONTEXT"
@@ -66,6 +70,51 @@ def current_context(environment: Mapping[str, str], directory: Path) -> str:
     return ""
 
 
+def find_server(context: str, files: Iterable[Path]) -> str | None:
+    """Return the server of ``context``: empty if no file defines it, None if one can't be read."""
+    clusters_by_context: dict[str, str] = {}
+    servers_by_cluster: dict[str, str] = {}
+    try:
+        for file in files:
+            if not file.exists():
+                continue
+            status = file.stat()
+            if not file.is_file() or status.st_size > _MAX_FILE_BYTES:
+                return None
+            # The first file that defines a name wins.
+            entries = _read_entries(file, (status.st_mtime_ns, status.st_size))
+            clusters_by_context = entries.clusters_by_context | clusters_by_context
+            servers_by_cluster = entries.servers_by_cluster | servers_by_cluster
+    except (OSError, ValueError, RecursionError, goyaml.UnreadableYAML):
+        return None
+    return servers_by_cluster.get(clusters_by_context.get(context, ""), "")
+
+
+class _Entries(NamedTuple):
+    clusters_by_context: dict[str, str]
+    servers_by_cluster: dict[str, str]
+
+
+@lru_cache(maxsize=16)
+def _read_entries(file: Path, _version: tuple[int, int]) -> _Entries:
+    """Parse a file once for all stacks. ``_version`` makes the cache notice a changed file."""
+    document = as_mapping(_parse(file.read_text(encoding="utf-8-sig")))
+
+    def read_section(section: str, field: str) -> dict[str, str]:
+        values = {}
+        for entry in map(as_mapping, as_list(document.get(f"{section}s"))):
+            value = as_mapping(entry.get(section)).get(field)
+            values[as_string(entry.get("name"))] = as_string(value)
+        return values
+
+    return _Entries(read_section("context", "cluster"), read_section("cluster", "server"))
+
+
+def _parse(content: str) -> Any:
+    is_json = content.lstrip().startswith('{"')
+    return json.loads(content) if is_json else goyaml.load(content)
+
+
 def _read_current_context(file: Path) -> str | None:
     """Return the file's current context: empty if it sets none, None if that is unknown."""
     # A pipe can be read only once, and the tool needs it.
@@ -79,8 +128,7 @@ def _read_current_context(file: Path) -> str | None:
         if line and line["name"] != "null":
             return line["name"]
 
-    is_json = content.lstrip().startswith('{"')
-    document = json.loads(content) if is_json else goyaml.load(content)
+    document = _parse(content)
     if not isinstance(document, dict):
         return ""
     name = document.get(_CURRENT_CONTEXT) or ""

@@ -75,6 +75,35 @@ def stacks_in_cluster(workplace: Workplace, *tools: str) -> list[Stack]:
     return stacks
 
 
+def name_cluster(stack: Stack, root: Path, environment: Mapping[str, str]) -> str | None:
+    """Identify a stack's cluster by its server, whichever context or kubeconfig leads there.
+
+    If no kubeconfig defines the context, the context and the files are the name. Return None if a
+    kubeconfig can't be read. The name may contain credentials, so it must never be shown.
+    """
+    selection = _select_cluster(stack, root, environment)
+    server = selection.server_override or kubeconfig.find_server(
+        selection.context, map(Path, selection.kubeconfig_files)
+    )
+    if server is None:
+        return None
+    return server.lower().rstrip("/").removesuffix(":443") or repr(tuple(selection))
+
+
+def stacks_on_server(workplace: Workplace, *tools: str) -> list[Stack]:
+    """Return the other stacks of ``tools`` that may reach this one's cluster, by any context."""
+    cluster = name_cluster(workplace.stack, workplace.root, workplace.environment)
+    stacks = []
+    for stack in workplace.neighbours:
+        if stack.tool not in tools:
+            continue
+        environment = workplace.environment_of(stack)
+        other = None if environment is None else name_cluster(stack, workplace.root, environment)
+        if cluster is None or other in (cluster, None):
+            stacks.append(stack)
+    return stacks
+
+
 def render_neighbours(workplace: Workplace, stacks: Iterable[Stack]) -> list[Neighbour]:
     """Render each stack with its own tool. This runs commands, so call it only before a delete."""
     return [Neighbour(stack, workplace.objects_of(stack)) for stack in stacks]

@@ -10,11 +10,14 @@ from typing import Any
 
 from sluiceway.adapters.kubernetes.edits import Edits, ShowsValue, show_nothing
 from sluiceway.adapters.kubernetes.objects import (
+    LAST_APPLIED,
     SECRET_DATA_FIELDS,
     LiveObject,
+    Tree,
     as_mapping,
     is_built_in,
 )
+from sluiceway.adapters.kubernetes.sides import created_sides
 from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.order import sort_by_code_unit, sorted_unique
 from sluiceway.model.paths import Path, is_within, write_path
@@ -25,9 +28,6 @@ SERVER_FIELDS = frozenset(
     {"generation", "resourceVersion", "uid", "creationTimestamp", "managedFields", "selfLink"}
 )
 """The fields of ``metadata`` that the API server maintains."""
-
-LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
-"""The annotation in which a client-side apply stores the whole manifest, even a Secret's data."""
 
 LAST_APPLIED_PATH: Path = ("metadata", "annotations", LAST_APPLIED)
 
@@ -42,8 +42,10 @@ DERIVED_ANNOTATIONS = (LAST_APPLIED_PATH, TEMPLATE_GENERATION_PATH)
 """Annotations that the API server updates as a side effect of another change."""
 
 
-def create_change(merged: LiveObject) -> Change:
-    return Change(merged.address, merged.kind, merged.namespaced_name, "create")
+def create_change(merged: LiveObject, declared: Tree | None = None) -> Change:
+    """Return a create. With the object's manifest in ``declared``, the change has sides."""
+    sides = None if declared is None else created_sides(LiveObject(declared))
+    return Change(merged.address, merged.kind, merged.namespaced_name, "create", sides=sides)
 
 
 def delete_change(live: LiveObject) -> Change:
@@ -51,7 +53,12 @@ def delete_change(live: LiveObject) -> Change:
 
 
 def update_change(
-    live: LiveObject, merged_tree: Any, paths: Iterable[Path], shows: ShowsValue
+    live: LiveObject,
+    merged_tree: Any,
+    paths: Iterable[Path],
+    shows: ShowsValue,
+    *,
+    with_sides: bool = False,
 ) -> Change:
     """Return the change of an object whose ``paths`` differ.
 
@@ -65,14 +72,21 @@ def update_change(
         live.address, live.kind, live.namespaced_name, "update", sorted_unique(keys), values=values
     )
     if not all(is_within(write_path(path), keys) for path in differing_paths(live, merged_tree)):
+        if with_sides:
+            return replace(change, sides=find_edits(live, merged_tree).sides_at_keys(keys, "both"))
         return change
 
     edits = find_edits(live, merged_tree, shows)
-    return replace(
+    change = replace(
         change,
         values=(*values, *edits.values_shown_by_name()),
         edits=_fold_derived_annotations(edits.all_edits(keys)),
     )
+    if not with_sides:
+        return change
+    edited_paths = {edit.path for edit in change.edits}
+    sides = tuple(side for side in edits.all_sides() if write_path(side.path) in edited_paths)
+    return replace(change, sides=sides)
 
 
 def find_edits(live: LiveObject, merged_tree: Any, shows: ShowsValue = show_nothing) -> Edits:

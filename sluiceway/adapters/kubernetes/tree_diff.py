@@ -90,6 +90,10 @@ class TreeDiff:
         elif side.node is not MISSING:
             yield side
 
+    def item_names(self, side: Side) -> list[str]:
+        """Return the names of the items of a list, or nothing if they have none."""
+        return list(number_duplicates(self._item_names(side.node, side.path)))
+
     def name_paths(self, paths: Iterable[Path]) -> Iterator[Path]:
         """Yield paths of the live object with the names of list items in place of their indexes."""
         items_by_list: dict[Path, dict[Segment, Side]] = {}

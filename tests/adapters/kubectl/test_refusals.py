@@ -7,7 +7,7 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.manifests.locating import locate_error
 from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.adapters.kubectl.refusals import explain_apply_error, explain_diff_error
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
+from sluiceway.adapters.kubernetes.objects import LAST_APPLIED
 from sluiceway.processes import Command, Outcome
 from tests.adapters.kubectl.factories import Answered, applied, entry, kubectl_for, live, manifest, owned_by, workplace
 from tests.adapters.kubectl.test_errors import TEXTS, reason_of

@@ -1,12 +1,20 @@
 """Which other stacks go to the same cluster, and which objects they have."""
 
+import json
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.kubernetes.neighbours import HELM, KUBECTL, Neighbour, namespace_loss_notes, stacks_in_cluster
+from sluiceway.adapters.kubernetes.neighbours import (
+    HELM,
+    KUBECTL,
+    Neighbour,
+    name_cluster,
+    namespace_loss_notes,
+    stacks_in_cluster,
+)
 from sluiceway.model.stacks import Stack
 from tests.adapters.kubectl.factories import live
 from tests.fakes import FakeRunner
@@ -79,3 +87,19 @@ def test_deleted_namespace_names_the_stacks_that_use_it() -> None:
     assert list(namespace_loss_notes(deleted, [neighbour(["Secret/t/s"])])) == [
         "DATA IS LOST: deleting Namespace/t also deletes the objects of other stacks: other"
     ]
+
+
+def test_a_cluster_is_named_by_its_server(tmp_path):
+    contexts = [{"name": name, "context": {"cluster": name}} for name in "abc"]
+    servers = {"a": "https://one.example", "b": "https://ONE.example:443/", "c": "https://two"}
+    clusters = [{"name": name, "cluster": {"server": url}} for name, url in servers.items()]
+    (tmp_path / "config").write_text(json.dumps({"contexts": contexts, "clusters": clusters}))
+    (tmp_path / "broken").write_text("[")
+
+    def name(context, file="config"):
+        stack = Stack("app", ".", "kubectl", {"context": context})
+        return name_cluster(stack, tmp_path, {"KUBECONFIG": file})
+
+    assert name("a") == name("b") != name("c")
+    assert name("a", "missing") == name("a", "missing") != name("b", "missing")
+    assert name("a", "broken") is None

@@ -23,12 +23,17 @@ from sluiceway.adapters.kubernetes.managed_fields import (
     with_string_data,
 )
 from sluiceway.adapters.kubernetes.object_changes import (
-    LAST_APPLIED,
     LAST_APPLIED_PATH,
     TEMPLATE_GENERATION_PATH,
     without_server_fields,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping
+from sluiceway.adapters.kubernetes.objects import (
+    LAST_APPLIED,
+    LiveObject,
+    Tree,
+    as_list,
+    as_mapping,
+)
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import MISSING, get_at_path, is_same_tree, leaf_paths
 

@@ -28,12 +28,17 @@ from sluiceway.adapters.kubernetes.managed_fields import (
     with_managed_fields,
 )
 from sluiceway.adapters.kubernetes.object_changes import (
-    LAST_APPLIED,
     LAST_APPLIED_PATH,
     differing_paths,
     was_applied_client_side,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject, as_list, as_mapping, is_built_in
+from sluiceway.adapters.kubernetes.objects import (
+    LAST_APPLIED,
+    LiveObject,
+    as_list,
+    as_mapping,
+    is_built_in,
+)
 from sluiceway.model.paths import Path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names

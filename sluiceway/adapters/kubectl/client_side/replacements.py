@@ -21,8 +21,8 @@ from sluiceway.adapters.kubectl.target import DEFAULT_MANAGER
 from sluiceway.adapters.kubernetes.field_managers import is_client_side, is_deploy_command
 from sluiceway.adapters.kubernetes.field_sets import compare_ownership
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields, managed_entries
-from sluiceway.adapters.kubernetes.object_changes import DERIVED_ANNOTATIONS, LAST_APPLIED
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list
+from sluiceway.adapters.kubernetes.object_changes import DERIVED_ANNOTATIONS
+from sluiceway.adapters.kubernetes.objects import LAST_APPLIED, LiveObject, Tree, as_list
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names

@@ -83,7 +83,11 @@ def analyse_ownership(
             )
 
     deleted = find_deleted_drift(inventory_refs, pairing.created, pairing.default_namespace)
-    edited = find_edited_drift(claims.values(), force_conflicts=target.force_conflicts)
+    edited = find_edited_drift(
+        claims.values(),
+        force_conflicts=target.force_conflicts,
+        with_sides=kubectl.workplace.wants_values,
+    )
     changes_with_owners = [
         with_owners(change, claims[change.address]) if change.address in claims else change
         for change in changes
@@ -110,11 +114,14 @@ def find_deleted_drift(
     return DriftFound(tuple(delete_change(live) for live in recreated if not live.deletes_itself))
 
 
-def find_edited_drift(objects: Collection[ObjectClaims], *, force_conflicts: bool) -> DriftFound:
+def find_edited_drift(
+    objects: Collection[ObjectClaims], *, force_conflicts: bool, with_sides: bool = False
+) -> DriftFound:
     """Return the fields that were changed outside the code, or that only a repair may take."""
     notes = [f"{claims.before.address}: {claims.caveat}" for claims in objects if claims.caveat]
     if force_conflicts:
-        return DriftFound(_to_drift(objects, lambda claim: claim.drifted_paths), tuple(notes))
+        drift = _to_drift(objects, lambda claim: claim.drifted_paths, with_sides=with_sides)
+        return DriftFound(drift, tuple(notes))
 
     conflicts_without_drift = _to_drift(
         [claims for claims in objects if not claims.caveat],
@@ -125,12 +132,17 @@ def find_edited_drift(objects: Collection[ObjectClaims], *, force_conflicts: boo
         notes.append(
             f"listed only because another manager sets the same value as the last deploy: {fields}"
         )
-    drift = _to_drift(objects, lambda claim: claim.conflicting_paths or claim.drifted_paths)
+    drift = _to_drift(
+        objects, lambda claim: claim.conflicting_paths or claim.drifted_paths, with_sides=with_sides
+    )
     return DriftFound(drift, tuple(notes))
 
 
 def _to_drift(
-    objects: Iterable[ObjectClaims], select_paths: Callable[[Claim], Collection[Path]]
+    objects: Iterable[ObjectClaims],
+    select_paths: Callable[[Claim], Collection[Path]],
+    *,
+    with_sides: bool = False,
 ) -> tuple[Change, ...]:
     """Return an update for each object, made of the selected paths of its claims."""
     drift = []
@@ -144,7 +156,8 @@ def _to_drift(
         change = Change(
             live.address, live.kind, live.namespaced_name, "update", keys, holders=owners
         )
-        drift.append(find_edits(live, subject.after.tree).to_drift(change, "before"))
+        edits = find_edits(live, subject.after.tree)
+        drift.append(edits.to_drift(change, "before", with_sides=with_sides))
     return sort_changes(drift)
 
 

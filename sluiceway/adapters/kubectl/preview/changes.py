@@ -6,11 +6,11 @@ was applied client-side, and objects that someone is deleting.
 
 from dataclasses import replace
 
+from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
-from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
-from sluiceway.adapters.kubernetes.edits import ShowsValue
+from sluiceway.adapters.kubectl.cluster.readings import Pairing
 from sluiceway.adapters.kubernetes.managed_fields import with_managed_fields
 from sluiceway.adapters.kubernetes.object_changes import (
     LAST_APPLIED_PATH,
@@ -19,23 +19,27 @@ from sluiceway.adapters.kubernetes.object_changes import (
     differing_paths,
     update_change,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, Tree
 from sluiceway.model.changes import Change
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import write_path
 
 
-def list_changes(kubectl: Kubectl, readings: ClusterReadings, removals: Removals) -> list[Change]:
+def list_changes(kubectl: Kubectl, pairing: Pairing, removals: Removals) -> list[Change]:
     """Return a change for each object that has one, except for the inventory."""
+    workplace, readings = kubectl.workplace, pairing.readings
     diffs = {
         diff.address: diff for diff in readings.diffs if not kubectl.is_inventory(diff.subject)
     }
     live_objects = {live.address: live for live in readings.live if not kubectl.is_inventory(live)}
+    declared = {
+        pair.address: pair.manifest.tree for pair in pairing.pairs if workplace.wants_values
+    }
 
     changes = []
     for address in diffs | live_objects:
         live = live_objects.get(address)
-        change = _build_change(diffs.get(address), live, removals, kubectl.workplace.shows)
+        change = _build_change(workplace, diffs.get(address), live, declared.get(address), removals)
         if live and live.deletion_time:
             change = _mark_as_being_deleted(live, change)
         if change and not _only_reflects_ignored_fields(kubectl, change, live):
@@ -44,14 +48,18 @@ def list_changes(kubectl: Kubectl, readings: ClusterReadings, removals: Removals
 
 
 def _build_change(
-    diff: DryRunDiff | None, live: LiveObject | None, removals: Removals, shows: ShowsValue
+    workplace: Workplace,
+    diff: DryRunDiff | None,
+    live: LiveObject | None,
+    declared: Tree | None,
+    removals: Removals,
 ) -> Change | None:
     if diff is None:
         if live is None or live.address not in removals.trees:
             return None
         before, after = removals.before_and_after(live, None)
     elif diff.live is None:
-        return replace(create_change(diff.subject), unchecked=diff.is_predicted)
+        return replace(create_change(diff.subject, declared), unchecked=diff.is_predicted)
     elif diff.merged is None:
         return delete_change(diff.subject)
     else:
@@ -66,14 +74,16 @@ def _build_change(
     if not paths:
         return None
 
-    change = update_change(old_object, after, paths, shows)
+    change = update_change(
+        old_object, after, paths, workplace.shows, with_sides=workplace.wants_values
+    )
     return replace(change, unchecked=diff is not None and diff.is_predicted)
 
 
 def _mark_as_being_deleted(live: LiveObject, change: Change | None) -> Change:
     """Keep an object that is about to vanish from being in sync, even if nothing differs."""
     if change is None:
-        change = Change(live.address, live.kind, live.namespaced_name, "update")
+        change = Change(live.address, live.kind, live.namespaced_name, "update", sides=())
     if change.op != "update":
         return change
     changed_keys = sorted_unique([*change.changed_keys, "metadata.deletionTimestamp"])

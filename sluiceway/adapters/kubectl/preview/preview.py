@@ -62,7 +62,7 @@ def _preview_set(saved: SavedSet, *, keep: bool) -> Preview:
 
     # List the creates and updates, and then the deletes.
     removals = find_removals(dry_run.kubectl, pairing)
-    changes = list_changes(kubectl, readings, removals)
+    changes = list_changes(kubectl, pairing, removals)
     saved = _with_final_deletes(saved, pairing, removals, has_changes=bool(changes))
     changes += map(delete_change, saved.deletes)
     _check_unique_addresses(readings, changes)

@@ -20,12 +20,17 @@ from sluiceway.adapters.kubernetes.managed_fields import (
     managed_entries,
 )
 from sluiceway.adapters.kubernetes.object_changes import (
-    LAST_APPLIED,
     LAST_APPLIED_PATH,
     was_applied_client_side,
     without_server_fields,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping
+from sluiceway.adapters.kubernetes.objects import (
+    LAST_APPLIED,
+    LiveObject,
+    Tree,
+    as_list,
+    as_mapping,
+)
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, is_same_tree, remove_paths
 

@@ -12,8 +12,13 @@ from functools import cached_property
 from typing import Any
 
 from sluiceway.adapters.kubernetes.list_items import could_be_named, usual_names
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
-from sluiceway.adapters.kubernetes.objects import SECRET_DATA_FIELDS, LiveObject, Tree, is_built_in
+from sluiceway.adapters.kubernetes.objects import (
+    LAST_APPLIED,
+    SECRET_DATA_FIELDS,
+    LiveObject,
+    Tree,
+    is_built_in,
+)
 from sluiceway.model.path_patterns import POD_SPECS, Item, Key, PathPattern, Step, parse_pattern
 from sluiceway.model.paths import Path, Segment
 from sluiceway.model.trees import get_at_path

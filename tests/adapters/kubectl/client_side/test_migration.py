@@ -20,8 +20,8 @@ from sluiceway.adapters.kubectl.client_side.migration import (
 from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.adapters.kubernetes.goscalars import JSON
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED, LAST_APPLIED_PATH, without_server_fields
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, without_server_fields
+from sluiceway.adapters.kubernetes.objects import LAST_APPLIED, LiveObject
 from sluiceway.model.trees import MISSING, changed_paths
 from tests.adapters.kubectl.factories import OWN, applied, entry, live, manifest, owned_by
 

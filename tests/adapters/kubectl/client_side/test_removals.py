@@ -6,7 +6,7 @@ from typing import Any
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.kubectl.preview.preview import preview_stack
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
+from sluiceway.adapters.kubernetes.objects import LAST_APPLIED
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome

@@ -11,8 +11,7 @@ from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubectl.cluster.shared_reads import MAX_LIST_AGE_SECONDS, PROCESS_COST, STACKS_BEFORE_LISTING
 from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.adapters.kubectl.preview.reading import read_until_stable
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LAST_APPLIED, LiveObject
 from sluiceway.processes import Command, Outcome
 from tests.adapters.kubectl.cluster.test_diff_output import HEAD, hunk
 from tests.adapters.kubectl.cluster.test_live_objects import DENIED, NOTHING, objects

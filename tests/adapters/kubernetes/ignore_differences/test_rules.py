@@ -12,8 +12,7 @@ from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
 )
 from sluiceway.adapters.kubernetes.ignore_differences.paths import IgnoredPaths, expand_path, pattern_covers
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
-from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LAST_APPLIED, LiveObject
 from sluiceway.model.paths import Path, write_path
 from tests.strategies import between, for_all, one_of, some, text_of
 
