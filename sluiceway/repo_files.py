@@ -8,6 +8,7 @@ decodes the bytes as its tool would.
 
 import errno
 import os
+import stat
 from pathlib import Path
 
 
@@ -36,10 +37,10 @@ def is_inside(path: Path, root: Path) -> bool:
 def relative_to_root(path: Path, root: Path) -> str | None:
     """Return ``path`` relative to ``root``, after resolving symlinks, or None if it is outside."""
     try:
+        if (relative_path := _relative_without_links(str(path), str(root))) is not None:
+            return relative_path
         resolved_path = os.path.realpath(path)
-        # The start of a resolved path has no symlink, and resolving is slow.
-        is_resolved = resolved_path.startswith(f"{root}/")
-        resolved_root = str(root) if is_resolved else os.path.realpath(root)
+        resolved_root = os.path.realpath(root)
     except ValueError:
         # The path contains a NUL, or a character that can't be encoded.
         return None
@@ -48,6 +49,20 @@ def relative_to_root(path: Path, root: Path) -> str | None:
         return "."
     prefix = resolved_root.removesuffix("/") + "/"
     return resolved_path.removeprefix(prefix) if resolved_path.startswith(prefix) else None
+
+
+def _relative_without_links(path: str, root: str) -> str | None:
+    """Answer the usual case, in which nothing below ``root`` needs resolving. Resolving is slow."""
+    if not path.startswith(f"{root}/"):
+        return None
+
+    relative_path = path[len(root) + 1 :]
+    current = root
+    for name in relative_path.split("/"):
+        current = f"{current}/{name}"
+        if name == ".." or "\0" in name or os.path.islink(current):  # noqa: PTH114 - no Path is needed
+            return None
+    return relative_path
 
 
 def read_regular_file(path: Path, max_bytes: int) -> bytes | None:
@@ -79,6 +94,7 @@ def read_first_bytes(path: Path, max_bytes: int) -> bytes:
     A named pipe is read too, which may block.
     """
     # read(n) allocates n bytes up front, however small the file is.
-    size = path.stat().st_size if path.is_file() else 0
     with path.open("rb") as file:
+        status = os.fstat(file.fileno())
+        size = status.st_size if stat.S_ISREG(status.st_mode) else 0
         return file.read(min(size, max_bytes) if size else max_bytes)

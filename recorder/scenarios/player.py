@@ -4,6 +4,7 @@ Recording and replaying both use the ``Player``. They differ only in the runners
 it: one kind starts real tools, and the other answers from a recording.
 """
 
+import shutil
 import tempfile
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager
@@ -230,8 +231,15 @@ class Player(Host):
 
     @contextmanager
     def open_private_directory(self) -> Iterator[Path]:
-        with tempfile.TemporaryDirectory(prefix="private-", dir=self.scratch) as private:
-            yield Path(private)
+        private = Path(tempfile.mkdtemp(prefix="private-", dir=self.scratch))
+        try:
+            yield private
+        finally:
+            # Most stay empty. Whatever else can't be removed goes with the scratch directory.
+            try:
+                private.rmdir()
+            except OSError:
+                shutil.rmtree(private, ignore_errors=True)
 
     def write_output(self, stack: Stack, channel: Channel, text: str) -> None:
         self.on_output(stack, channel, text)

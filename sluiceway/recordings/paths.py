@@ -79,8 +79,9 @@ def _find_occurrences(path: str, text: str) -> Iterator[int]:
         start = text.find(path, start + 1)
 
 
+@lru_cache(maxsize=64)
 def _resolve_symlinks(path: str) -> str:
-    """Do as ``os.path.realpath``, with a cache for the few directories that all commands share."""
+    """Do as ``os.path.realpath``, with a cache for the few paths that all commands share."""
     if not path.startswith("/") or os.path.islink(path):  # noqa: PTH114 - no Path is needed
         return os.path.realpath(path)
     directory, _, name = path.rpartition("/")

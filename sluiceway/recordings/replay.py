@@ -141,13 +141,13 @@ class Replay:
         return None
 
     def _write_files(self) -> None:
-        contents = {self.root / name: content for name, content in self.step.files.items()}
-        directories = {self.root, *(path.parent for path in contents)}
+        directories = {name.rpartition("/")[0] for name in self.step.files}
         try:
-            for directory in directories:
-                directory.mkdir(parents=True, exist_ok=True)
-            for path, content in contents.items():
-                path.write_bytes(content)
+            for directory in sorted({"", *directories}):
+                (self.root / directory).mkdir(parents=True, exist_ok=True)
+            for name, content in self.step.files.items():
+                with open(f"{self.root}/{name}", "wb") as file:  # noqa: PTH123 - Path is slower
+                    file.write(content)
         except OSError as error:
             raise RecordingError(
                 f"the files of {self.recording.path} can't be written: {error.strerror}"
