@@ -212,11 +212,12 @@ class _Replayer:
     ) -> dict[str, Row]:
         """Return the step's rows as if ``showValues`` matched every path, if that can show more.
 
-        The same recording serves, because showing values runs no additional command.
+        The same recording serves, because showing values runs no additional command. A scenario
+        has to ask for this with ``values``, since it doubles the time of the replay.
         """
         can_show_more = (
-            first_run.player.has_hidden_values
-            and not self.scenario.values
+            self.scenario.values
+            and first_run.player.has_hidden_values
             and any(row.changes for row in first_run.player.rows)
             and first_run.step.action != "deploy"
             and not first_run.replay.missing

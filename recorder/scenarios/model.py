@@ -72,7 +72,7 @@ class Scenario:
     show_inputs: bool = False
     """Whether snapshots include the private files that commands name. Recordings never do."""
     values: bool = field(default=False, kw_only=True)
-    """Whether steps are replayed with ``--values``. That affects snapshots but not recordings."""
+    """Whether snapshots have the values of ``--values``, and all that ``showValues`` could show."""
     git: bool = field(default=False, kw_only=True)
     """Whether the repo is a git checkout that tracks every file that is not ignored."""
     document: LocatedNode | None = field(default=None, compare=False, repr=False, kw_only=True)

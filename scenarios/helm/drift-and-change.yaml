@@ -3,6 +3,7 @@ description: >-
   drifted.
 example: helm-basic
 repository: octo-org/shop
+values: true
 stacks:
   - path: charts/web
     tool: helm

@@ -3,6 +3,7 @@ description: >-
   silent about changes of both, the row is not.
 example: helm-basic
 repository: octo-org/shop
+values: true
 stacks:
   - path: charts/web
     tool: helm

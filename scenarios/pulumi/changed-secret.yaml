@@ -1,6 +1,7 @@
 description: A secret of the stack file changes. Its new ciphertext is from `pulumi config set --secret`.
 example: pulumi-basic
 repository: octo-org/shop
+values: true
 steps:
   - outside: [pulumi, stack, init, dev, --cwd=shop]
   - outside: [pulumi, up, --yes, --skip-preview, --stack=dev, --cwd=shop]
