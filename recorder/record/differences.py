@@ -39,7 +39,7 @@ def describe_difference(first: FinishedTake, second: FinishedTake) -> str | None
         if difference := _compare_steps(first_step, second_step):
             return f"step {first_step.name}, {difference}"
 
-    if step_name := _find_step_with_other_results(first, second.seen):
+    if step_name := _find_step_with_other_results(first, second.results):
         return f"step {step_name}, in what Sluiceway showed"
     return None
 
@@ -146,7 +146,7 @@ def _find_step_with_other_results(
     take: FinishedTake, other_results: Mapping[str, list[StackResult]]
 ) -> str | None:
     make_comparable = _remove_hashes if take.rules == DEFAULT_RULES else _summarise
-    expected = make_comparable(take.seen)
+    expected = make_comparable(take.results)
     actual = make_comparable(other_results)
     return next((name for name in expected if expected[name] != actual[name]), None)
 

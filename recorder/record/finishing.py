@@ -44,10 +44,10 @@ class ConcurrentWriteError(TakeError):
 class TakeStep:
     """One recorded step: its commands, the repo's files, and the results that Sluiceway showed."""
 
-    ask: ActionStep
+    definition: ActionStep
     tape: Tape
     files: Mapping[str, bytes]
-    seen: list[dict[str, Any]] = field(default_factory=list)
+    results: list[dict[str, Any]] = field(default_factory=list)
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +68,7 @@ class FinishedTake:
     """A recording, and the results that Sluiceway showed in each step while it was made."""
 
     recording: Recording
-    seen: Mapping[str, list[dict[str, Any]]]
+    results: Mapping[str, list[dict[str, Any]]]
     rules: RecordingRules = DEFAULT_RULES
 
 
@@ -85,7 +85,7 @@ def finish_take(take: Take) -> FinishedTake:
     normalised_steps = apply_rules(take.rules, values, raw_steps)
 
     # The built-in placeholders follow, in the outputs and in the results alike.
-    results_json = json.dumps({step.ask.name: step.seen for step in take.steps})
+    results_json = json.dumps({step.definition.name: step.results for step in take.steps})
     replace_built_in: Callable[[str], str] = str
     if take.rules.kubernetes:
         texts = [*_list_outputs(chain(*normalised_steps)), results_json]
@@ -115,7 +115,7 @@ def finish_take(take: Take) -> FinishedTake:
 
 def _read_command(take: Take, step: TakeStep, command: TapedCommand) -> RecordedCommand:
     """Check that a command ended normally, and replace the private paths in it."""
-    location = f"step {step.ask.name}: {command.invocation}"
+    location = f"step {step.definition.name}: {command.invocation}"
     outcome = command.outcome
     if outcome is None:
         raise TakeError(f"{location}: nobody waited for it")
@@ -158,7 +158,9 @@ def _build_recorded_step(
         stdout = as_bytes(replace_built_in(as_text(command.stdout)))
         stderr = as_bytes(replace_built_in(as_text(command.stderr)))
         recorded_commands.append(replace(command, stdout=stdout, stderr=stderr))
-    return RecordedStep(step.ask.name, step.ask.action, tuple(recorded_commands), step.files)
+    return RecordedStep(
+        step.definition.name, step.definition.action, tuple(recorded_commands), step.files
+    )
 
 
 def _check_placeholders(
@@ -174,7 +176,9 @@ def _check_placeholders(
     """
     for number, command in enumerate(raw_commands, 1):
         for stream, output in read_streams(command).items():
-            location = f"step {step.ask.name}, command {number} ({command.invocation}), {stream}"
+            location = (
+                f"step {step.definition.name}, command {number} ({command.invocation}), {stream}"
+            )
 
             # Declared values are overwritten with ">", the character that ends a placeholder.
             pieces = values.split_output(output)
@@ -205,7 +209,7 @@ def _check_sorting_kept_json(
     json_count_after = sum(map(is_json, _list_outputs(sorted_commands)))
     if json_count_after < json_count_before:
         raise TakeError(
-            f"step {step.ask.name}: sorting lines breaks the JSON.\n"
+            f"step {step.definition.name}: sorting lines breaks the JSON.\n"
             "Give the AnyOrder a command or a stream that prints no JSON. "
             f"To sort inside JSON, use {volatile.ITEMS}."
         )

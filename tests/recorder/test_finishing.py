@@ -32,7 +32,7 @@ def printed(stdout: str = "", stderr: str = "", code: int = 0) -> Outcome:
     return Outcome("exited", code, stdout.encode(), stderr)
 
 
-def take(*commands: TapedCommand, name: str = "preview", seen: list[dict[str, object]] | None = None) -> Take:
+def take(*commands: TapedCommand, name: str = "preview", results: list[dict[str, object]] | None = None) -> Take:
     return Take(
         Scenario(Path("/repo/scenarios/kubectl/update.yaml"), "What is shown.", "small", "octo-org/shop", (), (), ()),
         "local",
@@ -44,7 +44,7 @@ def take(*commands: TapedCommand, name: str = "preview", seen: list[dict[str, ob
                 ActionStep(name, "preview", recorded=True),
                 Tape(list(commands)),
                 {"app/a.yaml": b"a: CANARY"},
-                seen or [],
+                results or [],
             )
         ],
     )
@@ -66,10 +66,10 @@ def test_a_recording_says_what_it_is_and_holds_the_commands_in_order() -> None:
 
 def test_private_paths_and_volatile_things_have_stand_ins_also_in_what_was_seen() -> None:
     text = f"/own/private-x1/manifests.yaml /own/tmp/LIVE-77/a\nuid: {UID}\n"
-    seen: list[dict[str, object]] = [{"time": "2026-11-30T12:30:02Z", "owner": UID}]
-    finished = finish_take(take(command("diff", outcome=printed(text)), seen=seen))
+    results: list[dict[str, object]] = [{"time": "2026-11-30T12:30:02Z", "owner": UID}]
+    finished = finish_take(take(command("diff", outcome=printed(text)), results=results))
     assert first(finished).stdout == b"<set> <tmp>/tmp/LIVE-77/a\nuid: <uid-1>\n"
-    assert finished.seen == {"preview": [{"time": "<time-step-1>", "owner": "<uid-1>"}]}
+    assert finished.results == {"preview": [{"time": "<time-step-1>", "owner": "<uid-1>"}]}
 
 
 def test_output_that_is_no_text_is_kept_byte_for_byte() -> None:
@@ -209,7 +209,7 @@ def test_two_takes_that_differ_say_where(commands: list[TapedCommand], said: str
 
 
 def test_ids_and_order_may_reach_the_row_but_not_change_its_state(monkeypatch: pytest.MonkeyPatch) -> None:
-    made = take(ONE, seen=[{"state": "pending", "notes": ["took 3 s", "plan 2f1a"]}])
+    made = take(ONE, results=[{"state": "pending", "notes": ["took 3 s", "plan 2f1a"]}])
     alike = ReplayResult(None, {"preview": [{"state": "pending", "notes": ["plan <id-", "took 0 s"]}]})
     wrong = [ReplayResult(None, {"preview": [{"state": "failed"}]}), RecordingError("no answer"), KeyError()]
     monkeypatch.setattr("recorder.record.differences.replay", Mock(side_effect=[alike, alike, *wrong]))

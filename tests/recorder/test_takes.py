@@ -86,7 +86,7 @@ def test_two_takes_that_are_alike_make_a_recording(repo: Repo, session: Open, st
     made = finished.recording
     assert (made.cluster, made.versions) == ("local", {"kubectl": VERSION, "server": "v1.34.9"})
     assert [command.invocation.argv[1] for command in made.steps[0].commands][:2] == ["version", "diff"]
-    assert finished.seen["preview"][0]["state"] == "in-sync"
+    assert finished.results["preview"][0]["state"] == "in-sync"
 
 
 def test_one_take_is_enough_when_it_gives_what_is_kept(repo: Repo, session: Open, stage: FakeResources) -> None:
@@ -131,7 +131,7 @@ def test_what_sluiceway_showed_must_be_alike_too(repo: Repo, session: Open, monk
         [FinishedTake(sample(), {"p": []}), FinishedTake(sample(), {"p": [{}]}), FinishedTake(sample(), {"p": [{}]})]
     )
     monkeypatch.setattr(recording, "finish_take", lambda _: next(takes))
-    assert record(session("  - preview: recorded\n")).seen == {"p": [{}]}
+    assert record(session("  - preview: recorded\n")).results == {"p": [{}]}
 
 
 def test_recorded_processes_see_nothing_of_the_person(
