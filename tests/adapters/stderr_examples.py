@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.helm import errors as helm
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.known_errors import ErrorTables
 from sluiceway.adapters.kubectl import errors as kubectl
 from sluiceway.adapters.kubernetes import goyaml
@@ -47,6 +48,8 @@ class Tool:
             return kubectl.explain_failure(outcome, "kubectl diff")
         if example.startswith("dependency-build"):
             return helm.explain_dependency_build_failure(outcome, "web")
+        if example.startswith("pull."):
+            return helm.explain_pull_failure(outcome, HelmTarget("web", "shop", "app", "9.0.0"))
         doing = "helm diff upgrade" if re.search("diff|three-way|plugin", example) else "helm upgrade"
         return helm.explain_failure(outcome, doing, release="web", namespace="shop")
 

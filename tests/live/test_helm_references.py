@@ -95,6 +95,25 @@ def test_the_rounds_of_a_chart_from_elsewhere(person: HelmRepo, charts: Charts, 
     assert released(person) == "2.0.0"
 
 
+def test_a_repository_needs_no_repo_add_and_its_password_is_never_shown(person: HelmRepo, charts: Charts) -> None:
+    def stack(name: str, password: str, version: str) -> dict[str, Any]:
+        (person.root / name).mkdir()
+        url = f"https://{USER}:{password}@{charts.address.removeprefix('https://')}/{PRIVATE}"
+        return person.stack(name, chart="app", repository=url, version=version)
+
+    person.configure(
+        stack("app", PASSWORD, "1.0.0"), stack("denied", f"{PASSWORD}-x", "1.0.0"), stack("new", PASSWORD, "9.0.0")
+    )
+    preview = person.preview()
+    assert PASSWORD not in preview.out + preview.err
+    assert "requires a login" in preview.rows["denied"]["reason"]["text"]
+    assert "has no app 9.0.0" in preview.rows["new"]["reason"]["text"]
+
+    deploy = person.deploy(preview.rows["app"]["hash"])
+    assert (deploy.row["outcome"], released(person), len(deploy.argv("pull"))) == ("deployed", "1.0.0", 1)
+    person.assert_in_sync("app")
+
+
 def test_every_reference_that_is_there_is_deployed(person: HelmRepo, charts: Charts) -> None:
     login = (f"--username={USER}", f"--password={PASSWORD}")
     person.by_hand_helm("repo", "add", "private", f"{charts.address}/{PRIVATE}", *login)

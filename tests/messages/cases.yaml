@@ -115,6 +115,8 @@ problems:
           - {path: b, tool: helm, options: {release: b, namespace: b, chart: "https://example.com/chart"}}
           - {path: c, tool: helm, options: {release: c, namespace: c, chart: "oci://example.com/chart:1.0.0"}}
           - {path: d, tool: helm, options: {release: d, namespace: d, chart: web}}
+          - {path: m, tool: helm, options: {release: m, namespace: m, chart: ./, repository: "oci://example.com"}}
+          - {path: n, tool: helm, options: {release: "n", namespace: "n", chart: web, repository: example.com}}
           - {path: e, tool: helm, options: {release: e, namespace: e, chart: "", version: latest}}
           - {path: f, tool: helm, options: {release: f, namespace: f, chart: "./ "}}
           - {path: g, tool: helm, options: {release: g, namespace: g, chart: repo/g}}

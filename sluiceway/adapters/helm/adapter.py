@@ -69,10 +69,14 @@ class HelmAdapter(BuiltInAdapter):
     def build(
         self, stacks: Sequence[Stack], root: Path, runner: Runner, private: Path
     ) -> dict[str, Path | Failure]:
-        """Build the missing dependencies of local charts."""
+        """Build the missing dependencies of local charts, and download charts of repositories."""
         from sluiceway.adapters.helm.chart.build import build_charts
+        from sluiceway.adapters.helm.chart.repository import pull_charts
 
-        return build_charts(stacks, root, runner, private)
+        # A destroy needs no chart.
+        stacks = [stack for stack in stacks if not stack.destroy]
+        built = build_charts(stacks, root, runner, private)
+        return built | pull_charts(stacks, root, runner, private)
 
     @returns_failure
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview:

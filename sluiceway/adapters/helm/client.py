@@ -43,7 +43,7 @@ class HelmClient:
         workplace.conceal(find_values_to_mask(workplace, charts))
         workplace.spare((target.release, target.namespace))
 
-        # If dependencies had to be built, helm gets the private copy that contains them.
+        # Helm gets a private copy if the chart was downloaded, or its dependencies were built.
         chart = str(workplace.built or target.chart)
         commands = Commands(
             target=replace(target, chart=chart),

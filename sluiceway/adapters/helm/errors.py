@@ -13,6 +13,7 @@ from typing import Literal, NamedTuple, cast
 
 from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason
 from sluiceway.adapters.helm import commands
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.known_errors import Match
 from sluiceway.adapters.kubernetes.errors import conflicts
 from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, ClusterErrorTables
@@ -144,6 +145,24 @@ def explain_dependency_build_failure(outcome: Outcome, chart_path: str) -> Reaso
             id=match.entry.id,
         )
     return replace(reason, kind="preparation-failed", names=names)
+
+
+def explain_pull_failure(outcome: Outcome, target: HelmTarget) -> Reason:
+    reason = explain_failure(outcome, f"helm pull of {target.chart}")
+    prefix = re.search(_ERROR_PREFIX, outcome.stderr)
+    match = ERRORS.match(outcome.stderr[prefix.end() :], "pull") if prefix else None
+    if match is None or outcome.ended != "exited":
+        return reason
+
+    names = {**match.names, "chart": target.chart, "version": target.version or ""}
+    return Reason(
+        "preparation-failed",
+        match.entry.format_what(names),
+        match.entry.format_next_step(),
+        outcome.exit_code,
+        names=names,
+        id=match.entry.id,
+    )
 
 
 def explain_missing_plugin(outcome: Outcome, helm_major: int | None = None) -> Reason | None:

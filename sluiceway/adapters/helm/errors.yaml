@@ -478,3 +478,20 @@ dependency-build:
     pattern: 'directory [^\n]{1,1000} not found$'
     what: a dependency names a directory that does not exist
     next: Correct its file:// repository.
+
+# Why `helm pull` failed, for a stack with the option `repository`.
+pull:
+  - id: pull-version
+    pattern: 'chart "[^"\n]{1,300}" (?:version "[^"\n]{1,200}" )?not found in '
+    what: the chart repository has no {chart} {version}
+    next: Check options.chart and options.version.
+
+  - id: pull-login
+    pattern: '[^\n]{0,700}failed to fetch https?://[^\s]{1,600} : 40[13] '
+    what: the chart repository requires a login with access to {chart}
+    next: "Check the credentials in options.repository. Or remove that option, run `helm repo add` in the job, and set options.chart to `repo/name`."
+
+  - id: pull-repository
+    pattern: 'looks like "[^"\n]{1,600}" is not a valid chart repository or cannot be reached: '
+    what: the chart repository of {chart} can't be reached, or has no index.yaml
+    next: Check options.repository and the network of the job. See helm's error in the job log.

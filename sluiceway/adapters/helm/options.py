@@ -34,6 +34,10 @@ _REMOTE_CHART = (
 )
 """Either ``repo/name``, or a chart in an OCI registry, which may be pinned by a digest."""
 
+_CHART_IN_REPOSITORY = r"[A-Za-z0-9_][A-Za-z0-9._-]*"
+_REPOSITORY = r"https?://(?:[!-.0-~]*@)?[A-Za-z0-9.\[\]:_-]+(?:/[!-\"$->A-~]*)?"
+"""Printable ASCII without a query or fragment. Only credentials are followed by ``@``."""
+
 _NUMBER = "(?:0|[1-9][0-9]*)"
 _PRERELEASE_PART = f"(?:{_NUMBER}|[0-9]*[A-Za-z-][0-9A-Za-z-]*)"
 _EXACT_VERSION = (
@@ -48,6 +52,11 @@ _VALUES_FILE = r"""(?![-/])(?![^/]*:)[^\\,"\u0000-\u001f]*[^/\\,"\u0000-\u001f]"
 _INVALID_URL_ESCAPE = re.compile(r"%(?![0-9A-Fa-f]{2})")
 _TAGGED_OCI_CHART = re.compile(r"oci://[^@]*/[^/@]*:[^/@]*")
 
+_EXPECTED_CHART = (
+    "expected `./path` or `../path` for a chart of this repo, and for any other `repo/name`, "
+    "`oci://host/path`, or a name together with the option `repository`"
+)
+
 
 def _validate_chart(value: str) -> str:
     _check_characters(value)
@@ -55,7 +64,7 @@ def _validate_chart(value: str) -> str:
         if value != value.strip():
             raise ValueError("ends in whitespace, which helm drops: remove it")
         return value
-    if re.fullmatch(_REMOTE_CHART, value):
+    if re.fullmatch(f"{_REMOTE_CHART}|{_CHART_IN_REPOSITORY}", value):
         return value
 
     if value.startswith("/"):
@@ -63,13 +72,20 @@ def _validate_chart(value: str) -> str:
             "is absolute: write a chart of this repo as `./path`, relative to the stack's directory"
         )
     if value.startswith(("http://", "https://")):
-        raise ValueError("is a URL: add its repository with `helm repo add`, and write `repo/name`")
+        raise ValueError("is a URL: name the chart here, and its repository in `repository`")
     if _TAGGED_OCI_CHART.fullmatch(value):
         raise ValueError("contains a tag: move it to the option `version`")
-    raise ValueError(
-        "expected `./path` or `../path` for a chart of this repo, or `repo/name` or "
-        "`oci://host/path` for any other"
-    )
+    raise ValueError(_EXPECTED_CHART)
+
+
+def _validate_repository(value: str) -> str:
+    if value.startswith("oci://"):
+        raise ValueError("is a registry: remove it, and write the chart as `oci://host/path/name`")
+    if not re.fullmatch(_REPOSITORY, value):
+        raise ValueError(
+            "expected the URL of a chart repository, such as `https://charts.example.com/stable`"
+        )
+    return value
 
 
 def _validate_values_file(value: str) -> str:
@@ -115,13 +131,20 @@ def _find_conflicting_options(options: Mapping[str, Any]) -> Iterator[tuple[str,
     chart = options.get("chart")
     if not isinstance(chart, str):
         return
+    is_plain_name = re.fullmatch(_CHART_IN_REPOSITORY, chart) is not None
+    if is_plain_name and "repository" not in options:
+        yield "chart", _EXPECTED_CHART
+        return
+    if "repository" in options and not is_plain_name:
+        yield "repository", "needs `chart` to be only a name, such as `redis`: change one of them"
+
     if is_local_chart(chart):
         if "version" in options:
             yield (
                 "version",
                 "is not allowed for a local chart, which is deployed as it is: remove it",
             )
-    elif "version" not in options and re.fullmatch(_REMOTE_CHART, chart):
+    elif "version" not in options and (is_plain_name or re.fullmatch(_REMOTE_CHART, chart)):
         yield "version", "is required for a remote chart: set one exact version"
 
 
@@ -133,7 +156,10 @@ ReleaseName = Annotated[
         "and around each `.`",
     ),
 ]
-ChartName = Annotated[str, Text(_validate_chart, f"{_LOCAL_CHART}|{_REMOTE_CHART}")]
+ChartName = Annotated[
+    str, Text(_validate_chart, f"{_LOCAL_CHART}|{_REMOTE_CHART}|{_CHART_IN_REPOSITORY}")
+]
+RepositoryUrl = Annotated[str, Text(_validate_repository, _REPOSITORY)]
 ChartVersion = Annotated[
     str,
     text_of(
@@ -148,7 +174,7 @@ class HelmOptions(Options):
 
     fits: ClassVar[Misfits | None] = _find_conflicting_options
 
-    # This repeats the rule about `version` for editors.
+    # This repeats the rules about `version` and `repository` for editors.
     model_config = ConfigDict(
         json_schema_extra={
             "if": {
@@ -157,6 +183,16 @@ class HelmOptions(Options):
             },
             "then": {"properties": {"version": False}},
             "else": {"required": ["version"]},
+            "allOf": [
+                {
+                    "if": {
+                        "properties": {"chart": {"pattern": f"^{_CHART_IN_REPOSITORY}$"}},
+                        "required": ["chart"],
+                    },
+                    "then": {"required": ["repository"]},
+                    "else": {"properties": {"repository": False}},
+                }
+            ],
         }
     )
 
@@ -174,7 +210,7 @@ class HelmOptions(Options):
     chart: ChartName = Field(
         description=(
             "A local chart, as `./path` or `../path` from the stack's directory, or a remote one, "
-            "as `repo/name` or `oci://host/path`."
+            "as `repo/name`, `oci://host/path`, or its name in `repository`."
         ),
         examples=[
             "./",
@@ -182,6 +218,14 @@ class HelmOptions(Options):
             "bitnami/redis",
             "oci://registry.example.com/charts/redis",
         ],
+    )
+    repository: Maybe[RepositoryUrl] = Field(
+        default=None,
+        description=(
+            "The URL of the chart repository that has `chart`, so that no `helm repo add` is "
+            "needed."
+        ),
+        examples=["https://charts.example.com/stable"],
     )
     version: Maybe[ChartVersion] = Field(
         default=None,

@@ -1,6 +1,7 @@
 """The options of a Helm stack as plain values, and the flags that pass them to helm."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from urllib.parse import unquote
 
 from sluiceway.adapters.kubernetes.ignore_differences.rules import (
     IGNORE_OPTION,
@@ -8,6 +9,23 @@ from sluiceway.adapters.kubernetes.ignore_differences.rules import (
     IgnoreRules,
 )
 from sluiceway.model.stacks import Stack
+
+
+@dataclass(frozen=True, slots=True)
+class Repository:
+    """A chart repository. Its ``url`` has no credentials, so it may be shown."""
+
+    url: str
+    username: str = field(default="", repr=False)
+    password: str = field(default="", repr=False)
+
+    @classmethod
+    def parse(cls, url: str) -> "Repository":
+        scheme, _, rest = url.partition("://")
+        authority, slash, path = rest.partition("/")
+        credentials, _, host = authority.rpartition("@")
+        username, _, password = credentials.partition(":")
+        return cls(f"{scheme}://{host}{slash}{path}", unquote(username), unquote(password))
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +44,7 @@ class HelmTarget:
     wait_for_jobs: bool = False
     timeout: int | None = None
     context: str | None = None
+    repository: Repository | None = None
 
     @classmethod
     def from_stack(cls, stack: Stack) -> "HelmTarget":
@@ -45,6 +64,7 @@ class HelmTarget:
             wait_for_jobs=options.get("waitForJobs", False),
             timeout=options.get("timeout"),
             context=options.get("context"),
+            repository=Repository.parse(options["repository"]) if "repository" in options else None,
         )
 
     def with_wait(self, *, wait: bool | None) -> "HelmTarget":

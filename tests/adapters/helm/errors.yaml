@@ -931,3 +931,21 @@ uninstalling.upgrade:
   detail: release-pending
   what: the release web has no deployed revision
   names: {release: web, namespace: shop}
+pull.login:
+  entry: pull-login
+  kind: preparation-failed
+  what: the chart repository requires a login with access to app
+  next: Check the credentials in options.repository. Or remove that option, run `helm repo add` in the job, and set options.chart to `repo/name`.
+  names: {chart: app, version: 9.0.0}
+pull.repository:
+  entry: pull-repository
+  kind: preparation-failed
+  what: the chart repository of app can't be reached, or has no index.yaml
+  next: Check options.repository and the network of the job. See helm's error in the job log.
+  names: {chart: app, version: 9.0.0}
+pull.version:
+  entry: pull-version
+  kind: preparation-failed
+  what: the chart repository has no app 9.0.0
+  next: Check options.chart and options.version.
+  names: {chart: app, version: 9.0.0}

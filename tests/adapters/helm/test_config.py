@@ -17,8 +17,8 @@ EXACT = "expected one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, 
 NO_VERSION = "is not allowed for a local chart, which is deployed as it is: remove it"
 UNKNOWN = (
     "unknown key; did you mean `createNamespace`? "
-    "Known here: release, namespace, context, chart, version, valuesFiles, createNamespace, ignoreDifferences, wait, "
-    "waitForJobs, timeout, rollback"
+    "Known here: release, namespace, context, chart, repository, version, valuesFiles, createNamespace, "
+    "ignoreDifferences, wait, waitForJobs, timeout, rollback"
 )
 NEEDS_VERSION = "is required for a remote chart: set one exact version"
 THERE_TOO = (
@@ -27,7 +27,7 @@ THERE_TOO = (
 )
 NEEDS_CHART = (
     "is required: a local chart, as `./path` or `../path` from the stack's directory, or a remote one, as "
-    "`repo/name` or `oci://host/path`"
+    "`repo/name`, `oci://host/path`, or its name in `repository`"
 )
 BESIDE = "is an option of the tool: write it under `options` as `options: {chart: …}`"
 

@@ -24,11 +24,12 @@ a chart without a version:
       problem: 'is empty: set a value, or remove the key'
     - values: [redis, a/b/c, -a/b, a/-b, a/.., ~/chart, .hidden/chart, '...', 'file://../chart', 'oci://host', 'oci://host/Charts',
         'oci://user:password@host/chart', 'oci://host/chart@sha256:0a', 'OCI://host/chart']
-      problem: expected `./path` or `../path` for a chart of this repo, or `repo/name` or `oci://host/path` for any other
+      problem: expected `./path` or `../path` for a chart of this repo, and for any other `repo/name`, `oci://host/path`,
+        or a name together with the option `repository`
     - values: ['oci://host/chart:1.2.3']
       problem: 'contains a tag: move it to the option `version`'
     - values: ['https://example.com/x.tgz']
-      problem: 'is a URL: add its repository with `helm repo add`, and write `repo/name`'
+      problem: 'is a URL: name the chart here, and its repository in `repository`'
     - values: [/chart]
       problem: "is absolute: write a chart of this repo as `./path`, relative to the stack's directory"
     - values: [./a\b]
@@ -54,11 +55,12 @@ a chart with a version:
       problem: 'is empty: set a value, or remove the key'
     - values: [redis, a/b/c, -a/b, a/-b, a/.., ~/chart, .hidden/chart, '...', 'file://../chart', 'oci://host', 'oci://host/Charts',
         'oci://user:password@host/chart', 'oci://host/chart@sha256:0a', 'OCI://host/chart']
-      problem: expected `./path` or `../path` for a chart of this repo, or `repo/name` or `oci://host/path` for any other
+      problem: expected `./path` or `../path` for a chart of this repo, and for any other `repo/name`, `oci://host/path`,
+        or a name together with the option `repository`
     - values: ['oci://host/chart:1.2.3']
       problem: 'contains a tag: move it to the option `version`'
     - values: ['https://example.com/x.tgz']
-      problem: 'is a URL: add its repository with `helm repo add`, and write `repo/name`'
+      problem: 'is a URL: name the chart here, and its repository in `repository`'
     - values: [/chart]
       problem: "is absolute: write a chart of this repo as `./path`, relative to the stack's directory"
     - values: ["a/b\n"]
@@ -83,6 +85,17 @@ version:
     - values: [null]
       problem: expected text, found no value
   editorAccepts: ["1.2.3\n"]
+
+repository:
+  file: 'stacks: [{path: web, tool: helm, options: {release: web, namespace: shop, chart: redis, version: 1.2.3, repository: $value}}]'
+  at: '1 stacks[0].options.repository: '
+  valid: ['https://charts.example.com', 'http://localhost:8080/a/b/', 'https://user:p%40ss@example.com/a', 'https://[::1]:8443']
+  invalid:
+    - values: ['', charts.example.com, 'ftp://example.com', 'https://', 'https://example.com/a b', 'https://example.com/?token=a',
+        'https://user:pass/word@example.com']
+      problem: expected the URL of a chart repository, such as `https://charts.example.com/stable`
+    - values: ['oci://registry.example.com/charts']
+      problem: 'is a registry: remove it, and write the chart as `oci://host/path/name`'
 
 valuesFiles:
   file: 'stacks: [{path: web, tool: helm, options: {release: web, namespace: shop, chart: ./, valuesFiles: [x.yaml, $value]}}]'
@@ -119,7 +132,9 @@ other keys:
   at: 1 stacks[0].options.
   valid: ['chart: ./, valuesFiles: [values.yaml, ../common.yaml], createNamespace: true']
   invalid:
-    - values: ['chart: bitnami/redis']
+    - values: ['chart: bitnami/redis, version: 1.2.3, repository: "https://a.example"', 'chart: ./, repository: "https://a.example"']
+      problem: 'repository: needs `chart` to be only a name, such as `redis`: change one of them'
+    - values: ['chart: bitnami/redis', 'chart: redis, repository: "https://a.example"']
       problem: 'version: is required for a remote chart: set one exact version'
     - values: ['chart: ./, version: 1.2.3']
       problem: 'version: is not allowed for a local chart, which is deployed as it is: remove it'
@@ -130,13 +145,13 @@ other keys:
     - values: ['chart: ./, createNamespace: null']
       problem: 'createNamespace: expected true or false, found no value'
     - values: ['chart: ./, takeOwnership: true']
-      problem: 'takeOwnership: unknown key. Known here: release, namespace, context, chart, version, valuesFiles, createNamespace,
+      problem: 'takeOwnership: unknown key. Known here: release, namespace, context, chart, repository, version, valuesFiles, createNamespace,
         ignoreDifferences, wait, waitForJobs, timeout, rollback'
     - values: ['chart: ./, values_files: []']
-      problem: 'values_files: unknown key; did you mean `valuesFiles`? Known here: release, namespace, context, chart, version,
+      problem: 'values_files: unknown key; did you mean `valuesFiles`? Known here: release, namespace, context, chart, repository, version,
         valuesFiles, createNamespace, ignoreDifferences, wait, waitForJobs, timeout, rollback'
     - values: ['chart: ./, prune: true']
-      problem: 'prune: unknown key. Known here: release, namespace, context, chart, version, valuesFiles, createNamespace, ignoreDifferences,
+      problem: 'prune: unknown key. Known here: release, namespace, context, chart, repository, version, valuesFiles, createNamespace, ignoreDifferences,
         wait, waitForJobs, timeout, rollback'
 
 a wrong key and a wrong combination do not hide each other:
@@ -153,7 +168,7 @@ a wrong key and a wrong combination do not hide each other:
         - 'version: expected one exact version, such as `1.2.3` or `1.2.3-rc.1`: no range, no `latest`'
         - 'version: is not allowed for a local chart, which is deployed as it is: remove it'
         - 'valuesFiles[1]: is `-`, which makes helm read its standard input: name a file'
-        - 'no: unknown key. Known here: release, namespace, context, chart, version, valuesFiles, createNamespace, ignoreDifferences,
+        - 'no: unknown key. Known here: release, namespace, context, chart, repository, version, valuesFiles, createNamespace, ignoreDifferences,
           wait, waitForJobs, timeout, rollback'
     - values:
         - {chart: a/b}
@@ -164,4 +179,4 @@ a wrong key and a wrong combination do not hide each other:
     - values:
         - {release: web, namespace: shop}
       problem: "chart: is required: a local chart, as `./path` or `../path` from the stack's directory,\
-          \ or a remote one, as `repo/name` or `oci://host/path`"
+          \ or a remote one, as `repo/name`, `oci://host/path`, or its name in `repository`"

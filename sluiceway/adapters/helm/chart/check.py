@@ -22,8 +22,11 @@ def check_files(stack: Stack, root: Path) -> list[FileProblem]:
     chart = stack.options.get("chart", "")
     if is_local_chart(chart):
         problems = list(_check_local_chart(directory / chart, root))
-    else:
+    elif "/" in chart:
         problems = list(_check_remote_chart(directory, chart))
+    else:
+        # The chart comes from `repository`, so no local path can shadow it.
+        problems = []
 
     for index, name in enumerate(stack.options.get("valuesFiles", ())):
         file = directory / name

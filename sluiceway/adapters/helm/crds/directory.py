@@ -158,7 +158,9 @@ def _format_render_steps(client: HelmClient, mode: RenderMode) -> Iterator[str]:
     chart_argument = shlex.quote(client.target.chart)
 
     # Missing dependencies are built in a copy, so that the user's checkout stays as it is.
-    if workplace.built:
+    if client.target.repository:
+        chart_argument += f" --repo={shlex.quote(client.target.repository.url)}"
+    elif workplace.built:
         directories = shlex.join(f"./{path}" for path in client.charts)
         yield f'tar -chf - {directories} | tar -xf - -C "$d"'
         # The stack's own chart comes last, so `chart_argument` ends up as its copy.

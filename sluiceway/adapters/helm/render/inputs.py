@@ -85,6 +85,8 @@ def digest_inputs(client: HelmClient) -> str:
         _digest_file(file.content, is_values=True) for file in _read_values_files(client)
     ]
     parts = [client.target.chart, client.target.version, chart_digests, values_digests]
+    if client.target.repository:
+        parts.append(client.target.repository.url)
     return hashlib.sha256(canonical_json(parts)).hexdigest()
 
 
