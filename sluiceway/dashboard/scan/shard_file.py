@@ -4,10 +4,10 @@ The writing job runs the repo's code, so the reading job treats the file as untr
 """
 
 import json
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
-from typing import Any, ClassVar, TypeVar
+from typing import ClassVar, TypeVar
 
 from pydantic import field_validator
 
@@ -15,7 +15,6 @@ from sluiceway.commands.arguments import UsageProblem
 from sluiceway.commands.output import write_atomically
 from sluiceway.dashboard.body.rows import is_valid_hash
 from sluiceway.dashboard.scan.stored_rows import Stored, StoredRow
-from sluiceway.model.notes import get_note_id
 from sluiceway.model.rows import Row
 from sluiceway.model.text import make_visible
 from sluiceway.repo_files import FileTooLarge, read_file
@@ -99,20 +98,8 @@ def read_rows_file(
 
 
 def dump(content: ShardFile) -> str:
-    document = asdict(content, dict_factory=_stored_fields)
+    document = content.stored_form.select_fields(content)
     return json.dumps({"version": _VERSION, **document}, default=datetime.isoformat)
-
-
-def _stored_fields(items: list[tuple[str, Any]]) -> dict[str, Any]:
-    """Return the fields of a dataclass. Notes are written as strings, so a row lists their ids.
-
-    The values of a change are never written.
-    """
-    fields = dict(items)
-    fields.pop("sides", None)
-    if "notes" in fields:
-        fields["note_ids"] = [get_note_id(note) for note in fields["notes"]]
-    return fields
 
 
 def load_as(content_type: type[Content], text: str) -> Content | None:

@@ -4,15 +4,25 @@ Each model mirrors a dataclass of ``sluiceway.model``. The dataclasses can't be 
 because their defaults would fill in whatever a damaged file lacks. Here every field is required,
 except those that earlier versions did not write. Unknown fields are rejected, and no value is
 converted to another type.
+
+Only the fields of these models are written. None of them can hold what ``--values`` shows, so those
+values never reach a file that becomes an artifact.
 """
 
 from collections.abc import Callable
+from dataclasses import is_dataclass
 from typing import Any, ClassVar, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
 from sluiceway.model.changes import Change, Edit, EditOp, Holder, Op, ShownValue, Tracking
-from sluiceway.model.notes import CLUSTER_NOT_TIED, SHARED_OBJECTS, VALUES_NOT_COVERED, Note
+from sluiceway.model.notes import (
+    CLUSTER_NOT_TIED,
+    SHARED_OBJECTS,
+    VALUES_NOT_COVERED,
+    Note,
+    get_note_id,
+)
 from sluiceway.model.reasons import Detail, Kind, Reason
 from sluiceway.model.rows import AwaitedOutput, Blocker, Footprint, Outcome, Row, State
 from sluiceway.model.stacks import Destination
@@ -38,9 +48,34 @@ class Stored(BaseModel):
 
     target: ClassVar[Callable[..., Any]]
 
+    @classmethod
+    def select_fields(cls, source: Any) -> dict[str, Any]:
+        """Return the JSON data of a dataclass, with only the fields that this model declares."""
+        return {name: _store(cls._read_field(source, name)) for name in cls.model_fields}
+
+    @classmethod
+    def _read_field(cls, source: Any, name: str) -> Any:
+        return getattr(source, name)
+
     def restore_fields(self) -> dict[str, Any]:
         """Return the arguments for ``target``."""
         return {name: _restore(value) for name, value in self}
+
+
+def _store(value: Any) -> Any:
+    """Turn dataclasses into the fields of their models, and tuples into lists."""
+    if is_dataclass(value):
+        return _find_model(type(value)).select_fields(value)
+    if isinstance(value, tuple):
+        return list(map(_store, value))
+    return value
+
+
+def _find_model(source_type: type) -> type[Stored]:
+    for model in Stored.__subclasses__():
+        if getattr(model, "target", None) in source_type.__mro__:
+            return model
+    raise TypeError(f"{source_type.__name__} has no stored form")
 
 
 def _restore(value: Any) -> Any:
@@ -169,6 +204,12 @@ class StoredRow(Stored):
     footprint: _StoredFootprint = Field(
         default_factory=lambda: _StoredFootprint(where="", addresses=[])
     )
+
+    @classmethod
+    def _read_field(cls, source: Any, name: str) -> Any:
+        if name == "note_ids":
+            return tuple(map(get_note_id, source.notes))
+        return getattr(source, name)
 
     def restore_fields(self) -> dict[str, Any]:
         fields = super().restore_fields()

@@ -1,7 +1,7 @@
 import json
 from collections.abc import Iterator, Sequence
 from copy import deepcopy
-from dataclasses import replace
+from dataclasses import fields, is_dataclass, replace
 from datetime import datetime
 from typing import Any
 
@@ -9,6 +9,7 @@ from pydantic import TypeAdapter
 
 from sluiceway.dashboard.body import Board, apply_scan, draw_row
 from sluiceway.dashboard.scan.shard_file import ShardFile, dump, load_as
+from sluiceway.dashboard.scan.stored_rows import Stored
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.notes import SHARED_OBJECTS, VALUES_NOT_COVERED, Note, get_note_id
 from sluiceway.model.reasons import Reason
@@ -174,6 +175,13 @@ def test_file_without_ids_opens_and_its_notes_are_recognised() -> None:
     (restored,) = loaded(json.dumps(document))
     assert restored == replace(WHOLE, notes=notes)
     assert [get_note_id(note) for note in restored.notes] == ["", VALUES_NOT_COVERED, SHARED_OBJECTS]
+
+
+def test_every_field_is_stored_except_those_with_values() -> None:
+    models = [model for model in Stored.__subclasses__() if is_dataclass(getattr(model, "target", None))]
+    omitted = {field.name for model in models for field in fields(model.target) if field.name not in model.model_fields}
+    assert "sides" in omitted
+    assert omitted <= {"sides", "value_lines", "has_values"}
 
 
 def test_seconds_may_be_whole() -> None:
