@@ -21,7 +21,7 @@ APPENDED_FILE_MARKER = b"\n==> file <==\n"
 
 @dataclass(frozen=True, slots=True)
 class Command:
-    """One invocation of a tool. It runs without a shell, and its stdin is empty.
+    """One invocation of a tool. It runs without a shell.
 
     To *relay* a line of stderr means to mask it and write it to the job log.
     """
@@ -77,6 +77,8 @@ class Command:
     """The exit code of a crash, after which the tool's remaining child processes are killed."""
     former_env: Mapping[str, str] | None = None
     """The ``env`` that goes with ``formerly``, if it differs."""
+    stdin: bytes = field(default=b"", repr=False)
+    """What the tool reads from stdin. It may be a secret: it is never logged or recorded."""
 
     def is_given_up(self, outcome: "Outcome") -> bool:
         """Check for an exit code above ``tried_above`` together with an empty stdout."""

@@ -15,6 +15,7 @@ from collections.abc import Callable, Mapping
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
 from functools import partial
+from typing import IO
 
 from sluiceway.processes import signals
 from sluiceway.processes.protocol import (
@@ -149,7 +150,7 @@ def _start_process(
             executable=executable,
             cwd=command.cwd,
             env=environment,
-            stdin=subprocess.DEVNULL,
+            stdin=subprocess.PIPE if command.stdin else subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
             bufsize=0,
@@ -178,6 +179,7 @@ class _ProcessWatcher:
         self._command = command
         self._settings = settings
 
+        self._unwritten_stdin = memoryview(command.stdin)
         self._stdout = StdoutBuffer()
         self._stderr = StderrBuffer()
         self._stderr_splitter = LineSplitter(
@@ -238,6 +240,11 @@ class _ProcessWatcher:
             cleanup.enter_context(pipe)
             selector.register(pipe, selectors.EVENT_READ, consumers)
 
+        if stdin := self._process.stdin:
+            cleanup.enter_context(stdin)
+            os.set_blocking(stdin.fileno(), False)
+            selector.register(stdin, selectors.EVENT_WRITE)
+
     def _is_finished(self, selector: selectors.BaseSelector) -> bool:
         now = time.monotonic()
         if self._exited_at is not None:
@@ -255,6 +262,10 @@ class _ProcessWatcher:
             self._poll_seconds = min(self._poll_seconds * 2, _POLL_SECONDS)
 
         for key, _ in selector.select(self._poll_seconds):
+            if key.fileobj is self._process.stdin:
+                self._write_stdin(selector, self._process.stdin)
+                continue
+
             chunk = os.read(key.fd, _READ_SIZE)
             if not chunk:
                 selector.unregister(key.fileobj)
@@ -263,6 +274,20 @@ class _ProcessWatcher:
                 self._kill_deadline = time.monotonic() + self._grace_seconds()
             for consumer in key.data:
                 consumer.feed(chunk)
+
+    def _write_stdin(self, selector: selectors.BaseSelector, pipe: IO[bytes]) -> None:
+        """Write as much as the pipe takes, and close it at the end or if the tool stops reading."""
+        try:
+            written = os.write(pipe.fileno(), self._unwritten_stdin)
+        except BlockingIOError:
+            return
+        except BrokenPipeError:
+            written = len(self._unwritten_stdin)
+
+        self._unwritten_stdin = self._unwritten_stdin[written:]
+        if not self._unwritten_stdin:
+            selector.unregister(pipe)
+            pipe.close()
 
     def _check_process(self) -> None:
         """Notice whether the process has exited, and send the next signal if one is due."""

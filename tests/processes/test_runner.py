@@ -45,6 +45,15 @@ def test_a_command_may_have_a_shorter_time_limit_than_its_runner(tmp_path: Path)
         assert runner.run(Command(("/bin/sleep", "0"), tmp_path)).ended == "exited"
 
 
+@pytest.mark.parametrize(("program", "is_echoed"), [("/bin/cat", True), ("/usr/bin/true", False)])
+def test_stdin_may_exceed_the_pipe_and_need_not_be_read(tmp_path: Path, program: str, *, is_echoed: bool) -> None:
+    command = Command((program,), tmp_path, stdin=CANARY.encode() * 100_000)
+    with ProcessRunner(environment={}, relay=print, shown=print, limit=1) as runner:
+        outcome = runner.run(command)
+    assert (outcome.exit_code, outcome.stdout == command.stdin) == (0, is_echoed)
+    assert CANARY not in repr(command)
+
+
 class Bench:
     """Makes runners and commands, and keeps what they relay."""
 
