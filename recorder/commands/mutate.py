@@ -11,7 +11,7 @@ import typer
 from recorder.commands.scenarios import Format, Home, exit_on_usage_error
 from recorder.commands.selection import find_scenario_files
 from recorder.yaml_lines import ScenarioError
-from sluiceway.commands.context import default_concurrency
+from sluiceway.processes.capacity import count_usable_cores
 
 
 def mutate(  # noqa: PLR0913 - options of the command line
@@ -60,7 +60,7 @@ def mutate(  # noqa: PLR0913 - options of the command line
 
     with exit_on_usage_error():
         scenario_files = find_scenario_files(home.resolve(), scenario or ())
-        jobs = jobs or default_concurrency()
+        jobs = jobs or min(count_usable_cores(), 8)
         survey = Survey(scenario_files, paths or (), exclude or (), jobs=jobs, newest=newest)
         if unreached:
             statements = survey.find_unreached()

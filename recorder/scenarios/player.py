@@ -21,6 +21,7 @@ from sluiceway.job_log.masking import Masker
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.rows import Row
+from sluiceway.model.settings import list_sources
 from sluiceway.model.show_values import ShowValues
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.processes import Runner
@@ -160,9 +161,10 @@ class Player(Host):
         job.ensure_prepared(stacks)
         if action == "diff":
             return [self._diff(job, stack) for stack in stacks]
-        if action == "deploy":
-            return [self._deploy(job, stack) for stack in stacks]
-        return [self._preview(job, stack) for stack in stacks]
+
+        play_stack = self._deploy if action == "deploy" else self._preview
+        results = {stack.id: play_stack(job, stack) for stack in _sort_for_playing(job, stacks)}
+        return [results[stack.id] for stack in stacks]
 
     def _check_version(self, job: Job, stack: Stack) -> StackResult:
         with self._open_preview_runner(stack) as runner:
@@ -278,6 +280,13 @@ class _Format1Masker(Masker):
 
     def mask_secrets(self, text: str) -> str:
         return text
+
+
+def _sort_for_playing(job: Job, stacks: Sequence[Stack]) -> Sequence[Stack]:
+    """Keep the order of ids, which existing snapshots have, unless a result depends on the order."""
+    if any(stack.destroy or list_sources(stack.settings) for stack in stacks):
+        return job.graph.sort(stacks)
+    return stacks
 
 
 def _make_row_result(row: Row, shape: tuple[str, ...] | None) -> StackResult:

@@ -62,6 +62,8 @@ class Arguments:
     verbose: bool = False
     concurrency: int | None = None
     no_color: bool = False
+    values: bool = False
+    """Whether rows show all values that are not secret."""
     replay: str | None = None
     """``FILE[:STEP]``, not yet parsed."""
     in_demo: bool = False

@@ -1,6 +1,5 @@
 """Sets up what a command needs to run tools: the log, signals, private files and environments."""
 
-import os
 import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, closing, contextmanager, nullcontext
@@ -16,16 +15,15 @@ from sluiceway.commands.errors import exception_reason, safe_traceback
 from sluiceway.commands.output import Output
 from sluiceway.commands.progress import LogProgress, Progress, TerminalProgress
 from sluiceway.commands.project import Project, annotate_problems, open_project
+from sluiceway.commands.stack_variables import EnvFileLoader
 from sluiceway.job_log.log import JobLog
-from sluiceway.job_log.masking import MaybeSecret
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.show_values import ShowValues
-from sluiceway.model.sops import encrypted_file_reason
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import make_visible
 from sluiceway.processes import ProcessRunner, Runner, interrupted_by, tool_environment
-from sluiceway.processes.env_files import EnvFileProblem, read_env_file
+from sluiceway.processes.capacity import default_concurrency
 from sluiceway.processes.environment import SEAL_KEY, missing_kubeconfig
 from sluiceway.processes.signals import SignalHandler, handle_signals
 from sluiceway.processes.temp_dirs import (
@@ -36,12 +34,9 @@ from sluiceway.processes.temp_dirs import (
 from sluiceway.runs.host import Channel, Host
 from sluiceway.runs.job import Job
 
-_MAX_DEFAULT_CONCURRENCY = 8
 _MAX_REQUESTS_IN_FLIGHT = 32
 """For all stacks together. An API server serves 600 at a time, shared among all its users."""
 _MIN_SEAL_KEY_LENGTH = 32
-_DESTINATION_VARIABLES = ("HELM_KUBECONTEXT", "TF_WORKSPACE")
-"""Rows show where a stack deploys to, so these values of an env file are not masked."""
 
 
 @contextmanager
@@ -56,6 +51,8 @@ def open_context(
     """
     with handle_signals(github=args.github) as signals:
         project = open_project(args, command, names)
+        if args.values:
+            _require_values_allowed(args)
         disable_core_dumps()
         remove_abandoned_directories()
 
@@ -93,6 +90,9 @@ class CommandContext(Host):
     signals: SignalHandler
     private: Path
     _environments: dict[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
+    _file_variables: dict[object, Mapping[str, str] | Failure] = field(
+        default_factory=dict, repr=False
+    )
     _caches_by_environment: dict[object, dict[object, Any]] = field(
         default_factory=dict, repr=False
     )
@@ -111,6 +111,8 @@ class CommandContext(Host):
             seal_key="" if self._is_replay else _read_seal_key(self.args.environ),
             concurrency=self.args.concurrency or default_concurrency(),
             requests=1 if self._is_replay else _MAX_REQUESTS_IN_FLIGHT,
+            wants_values=self.args.values,
+            deploys_disabled_by=project.deploys_disabled_by,
         )
 
     def open_runner(
@@ -153,20 +155,17 @@ class CommandContext(Host):
         return interrupted_by() is not None
 
     def set_up(self, stack: Stack) -> Failure | None:
-        # A recording was made on another machine, so this machine's variables don't apply.
+        # A recording was made on another machine, so only the variables of `set` apply.
         if self._is_replay:
-            self._environments[stack.id] = {}
+            names = {setting.env for setting in stack.settings} & self.args.environ.keys()
+            self._environments[stack.id] = {name: self.args.environ[name] for name in names}
             return None
 
-        root = self.project.root
-        file_variables: Mapping[str, str] = {}
-        if stack.env_file is not None:
-            env_file = read_env_file(root / stack.env_file)
-            if isinstance(env_file, EnvFileProblem):
-                return Failure(_env_file_reason(stack.env_file, env_file))
-            file_variables = env_file
-            self.masker.add(_values_to_mask(file_variables))
+        file_variables = self._load_env_files(stack)
+        if isinstance(file_variables, Failure):
+            return file_variables
 
+        root = self.project.root
         environment = tool_environment(
             self.args.environ, file_variables, root=root, directory=working_directory(stack, root)
         )
@@ -190,6 +189,23 @@ class CommandContext(Host):
     def _is_replay(self) -> bool:
         return self.project.replay is not None
 
+    def _load_env_files(self, stack: Stack) -> Mapping[str, str] | Failure:
+        """Load a stack's env files. Stacks with the same files share one decryption."""
+        root = self.project.root
+
+        def open_runner(variables: Mapping[str, str]) -> ProcessRunner:
+            relay = partial(self.relay, stack, "stderr")
+            environment = tool_environment(self.args.environ, variables, root=root)
+            return ProcessRunner(
+                environment=environment, relay=relay, shown=relay, limit=stack.preview_timeout
+            )
+
+        key = (root, stack.env_files)
+        if key not in self._file_variables:
+            loader = EnvFileLoader(root, self.masker, open_runner)
+            self._file_variables[key] = loader.load(stack.env_files)
+        return self._file_variables[key]
+
     def _is_recording_error(self, error: Exception) -> bool:
         if not self._is_replay:
             return False
@@ -207,15 +223,6 @@ class CommandContext(Host):
             )
 
 
-def default_concurrency() -> int:
-    """Return how many stacks are previewed concurrently by default: one per usable core, 1 to 8."""
-    if hasattr(os, "sched_getaffinity"):
-        usable_cores = len(os.sched_getaffinity(0))
-    else:
-        usable_cores = os.cpu_count() or 1
-    return max(1, min(usable_cores, _MAX_DEFAULT_CONCURRENCY))
-
-
 def missing_answer_reason() -> Reason:
     """Return the reason for a stack that ran a command which the recording lacks."""
     return Reason(
@@ -223,6 +230,12 @@ def missing_answer_reason() -> Reason:
         "The recording has no answer for a command of this stack",
         "The log shows the command and the closest recorded one.",
     )
+
+
+def _require_values_allowed(args: Arguments) -> None:
+    from sluiceway.commands.github_run import require_values_allowed  # noqa: PLC0415 - rarely used
+
+    require_values_allowed(args, allow_internal=False)
 
 
 def _can_animate_progress(args: Arguments) -> bool:
@@ -259,24 +272,3 @@ def _read_seal_key(environ: Mapping[str, str]) -> str:
             "deployed"
         )
     return key
-
-
-def _values_to_mask(file_variables: Mapping[str, str]) -> Iterator[str]:
-    for name, value in file_variables.items():
-        if name.startswith("TF_VAR_"):
-            # A root module's variable may be part of a resource's address. The adapter adds the
-            # sensitive ones as real secrets.
-            yield MaybeSecret(value)
-        elif name not in _DESTINATION_VARIABLES:
-            yield value
-
-
-def _env_file_reason(name: str, problem: EnvFileProblem) -> Reason:
-    if problem.is_encrypted:
-        return encrypted_file_reason(name)
-    return Reason(
-        "preparation-failed",
-        f"envFile {name}: {problem.problem}",
-        "Each line is NAME=value, a comment, or blank.",
-        names={"file": name},
-    )

@@ -50,6 +50,13 @@ class Project:
     ignored: tuple[str, ...] = ()
     """The ids that ``ignore`` excludes."""
 
+    @property
+    def deploys_disabled_by(self) -> str:
+        """The setting under which nothing is deployed by rule, or an empty string."""
+        if not self.config.deploys:
+            return "deploys: false"
+        return "dashboard.readOnly" if self.config.dashboard.read_only else ""
+
     def select_stacks(self, names: Sequence[str]) -> tuple[Stack, ...]:
         """Return the named stacks, or all stacks. Raises ``UsageProblem`` for an unknown name."""
         if not names:

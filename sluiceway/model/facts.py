@@ -26,3 +26,5 @@ class Facts:
     """The addresses at which the deploy undoes a change or a delete that was made by hand."""
     collateral: Mapping[str, tuple[Collateral, ...] | None] = field(default_factory=dict)
     """What each change takes along, by its address. None means that it could not be read."""
+    previous_types: Mapping[str, str] = field(default_factory=dict)
+    """The former type of each object that a move gives another type, by its new address."""

@@ -47,6 +47,13 @@ def glob_matches(glob: str, path: str) -> bool:
     return end in positions
 
 
+def name_matches(glob: str, name: str) -> bool:
+    """Match a type or an address. A slash in it means nothing, so ``*`` matches that too."""
+    if _compile_segment(glob).fullmatch(name):
+        return True
+    return "**/" in glob and glob_matches(glob, name)
+
+
 def make_glob(path: str) -> str:
     """Return a glob that matches ``path`` and that a user can paste into ``sluiceway.yaml``.
 

@@ -15,6 +15,8 @@ SHARED_OBJECTS = "shared-objects"
 REFUSED = "refused"
 BLOCKED = "blocked"
 NEEDS_APPROVAL = "needs-approval"
+STALE_UNPROTECT = "stale-unprotect"
+RETIRED = "retired"
 
 # The note that a stack no longer has the approved hash. The id says which cause it suggests.
 MOVED = "moved"

@@ -5,6 +5,7 @@ from typing import Any
 
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
+from sluiceway.model.rows import AwaitedOutput
 from sluiceway.model.sealing import Seals
 
 __all__ = ["CannotCheck", "Deployed", "Diff", "DriftFound", "Failure", "ToolDiff"]
@@ -22,6 +23,8 @@ class Failure:
     """True if nothing was applied because the stack has changed since the preview."""
     refused: bool = False
     """True if nothing was applied because the adapter refuses to deploy the stack from here."""
+    waits_for: tuple[AwaitedOutput, ...] = ()
+    """The outputs that a preview lacks. If there are any, its row waits instead of failing."""
 
 
 @dataclass(frozen=True, slots=True)

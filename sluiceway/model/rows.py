@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from sluiceway.model.changes import Change, Edit
+from sluiceway.model.facts import Facts
 from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Destination
@@ -80,6 +81,15 @@ class Row:
     """Whether ``autoDeploy`` lets the row go out. None if the stack has no such rules."""
     changed_outputs: tuple[str, ...] = ()
     """The outputs that a deploy of this row would add, change or remove."""
+    facts: Facts | None = field(default=None, repr=False, compare=False)
+    """What the adapter reported for the rules. Like ``covers_values``, it is never stored."""
+    covers_values: bool = field(default=False, repr=False, compare=False)
+    """Whether the hash changes if a value does."""
+
+    @property
+    def has_work(self) -> bool:
+        """Whether a deploy would do anything."""
+        return self.state in ("pending", "drift") or self.upkeep
 
     @property
     def failed(self) -> bool:

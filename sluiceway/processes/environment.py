@@ -67,6 +67,11 @@ def tool_environment(
     }
 
 
+def is_own_secret(name: str) -> bool:
+    """Check whether a variable is one that Sluiceway keeps from all tools."""
+    return not _drop_variables({name: ""}, _OWN_SECRETS)
+
+
 def command_environment(environment: Mapping[str, str], command: Command) -> dict[str, str]:
     """Apply the command's ``tuning``, ``without`` and ``env`` to the tools' environment."""
     return {**command.tuning, **_drop_variables(environment, command.without), **command.env}

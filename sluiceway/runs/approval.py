@@ -64,7 +64,7 @@ def matches_approval(
     changes = (*diff.changes, *diff.drift)
     if preview.other_seals is None or not changes:
         return False
-    with job.open_workplace(stack, stack.preview_timeout, private) as workplace:
+    with job.open_workplace(stack, stack.preview_timeout, private, result.settings) as workplace:
         other_seals = list(preview.other_seals(workplace, changes))
     return any(approved in _possible_hashes(diff, seals) for seals in other_seals)
 

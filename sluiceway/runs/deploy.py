@@ -4,10 +4,11 @@ A deploy previews the stack again and keeps the adapter's plan. It applies that 
 fresh row has the approved hash, so what is deployed is exactly what was reviewed.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, ExitStack
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from threading import Lock
 
 from sluiceway.adapters.base import LooksAgain, Plan, Waits, Workplace
 from sluiceway.model.advice import add_context_to_commands
@@ -16,8 +17,11 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.stacks import Stack
+from sluiceway.model.text import join_names
 from sluiceway.runs.approval import explain_mismatch, matches_approval
-from sluiceway.runs.dependencies import sort_by_dependencies, transitive_dependencies
+from sluiceway.runs.claims import ObjectKeys, Store, list_object_keys
+from sluiceway.runs.dependencies import DependencyGraph
+from sluiceway.runs.destroy import list_dependents
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import (
     NO_OBSERVER,
@@ -25,9 +29,11 @@ from sluiceway.runs.preview import (
     PreviewResult,
     add_new_notes,
     build_failed_row,
+    excuse_discovered_stack,
     preview_stack,
     run_preview,
 )
+from sluiceway.runs.scheduling import run_when_ready
 
 INTERRUPTED = "Nothing was deployed: the run was interrupted before this stack's deploy began."
 PREVIEW_FAILED = "Nothing was deployed: the changes could not be determined."
@@ -39,6 +45,8 @@ _CONTEXT_SWITCHED = (
     "Nothing was deployed: the kubeconfig's current context has changed since the preview."
 )
 _NOT_DEPLOYABLE = "Nothing was deployed: this deploy can't make the changes that the row shows."
+_NO_STORE = Store(object, "")
+_WAITING = "Nothing was deployed: the stack waits for outputs of other stacks."
 _NOT_RUNNING = (
     "Nothing was deployed: the stack is in sync, and counts as done only when its workloads run."
 )
@@ -77,33 +85,27 @@ class DeployOptions:
     """The time limit for each stack's deploy commands together. None means ``deployTimeout``."""
     hashes: Mapping[str, str] = field(default_factory=dict)
     """The hashes that ``approve`` will return, by stack id, if known. They can save commands."""
+    repaired_ids: Collection[str] = ()
+    """The stacks whose drift is repaired even without ``repair_drift``."""
+
+    def repairs(self, stack: Stack) -> bool:
+        return self.repair_drift or stack.id in self.repaired_ids
 
 
 def deploy_stacks(
     job: Job, stacks: Sequence[Stack], options: DeployOptions, *, progress: Observer = NO_OBSERVER
 ) -> Iterator[Row]:
-    """Deploy stacks one at a time in ``dependsOn`` order, and yield each row when its deploy ends.
+    """Deploy up to ``job.parallel`` stacks at a time, and yield each row when its deploy ends.
 
-    If a stack is not deployed, the stacks that depend on it are only previewed. They end as
-    ``refused``, with a note that names the dependency.
+    A stack starts when those before it in ``dependsOn`` order are done. If one of them was not
+    deployed, the stack is only previewed. It ends as ``refused``, with a note that names the cause.
     """
-    ordered = sort_by_dependencies(stacks, job.stacks)
+    graph = DependencyGraph([*job.stacks, *stacks])
+    ordered = graph.sort(stacks)
     job.ensure_prepared(ordered)
 
-    undeployed_rows: list[Row] = []
-    has_deployed = False
-    for stack in ordered:
-        progress.begin(stack)
-        row = _deploy_unless_blocked(job, stack, options, undeployed_rows)
-        if row.outcome == "moved" and has_deployed:
-            row = _append_notes(row, SHARED_OBJECT_HINT)
-
-        if row.outcome == "deployed":
-            has_deployed = True
-        elif row.outcome != "in-sync":
-            undeployed_rows.append(row)
-        progress.end(stack, row)
-        yield row
+    series = _DeploySeries(job, options, progress, graph.prerequisites_among(ordered))
+    yield from run_when_ready(ordered, series.prerequisites, series.deploy, job.parallel)
 
 
 def deploy_stack(  # noqa: PLR0913 - all but two are options
@@ -135,50 +137,100 @@ def deploy_stack(  # noqa: PLR0913 - all but two are options
         note = f"{flag} does not apply to {stack.tool} stacks: a deploy ends when the tool does."
         row = _append_notes(row, note)
 
+    job.outputs.record(row)
+    if stack.destroy and row.outcome in ("deployed", "in-sync"):
+        job.retired_ids.add(stack.id)
     row = job.mask_row(add_context_to_commands(row))
     return replace(row, seconds=job.host.now() - start_time)
 
 
-def _deploy_unless_blocked(
-    job: Job, stack: Stack, options: DeployOptions, undeployed_rows: Sequence[Row]
-) -> Row:
-    dependencies = transitive_dependencies(stack, job.stacks)
-    blocker = next((row for row in undeployed_rows if row.stack in dependencies), None)
-    if blocker is None:
-        return deploy_stack(
-            job,
-            stack,
-            approve=options.approve,
-            repair_drift=options.repair_drift,
-            minutes=options.minutes,
-            approved=options.hashes.get(stack.id, ""),
-        )
+@dataclass(slots=True)
+class _DeploySeries:
+    """The deploys of one call of :func:`deploy_stacks`, which may run in several threads."""
 
-    row = preview_stack(job, stack, drift=options.repair_drift)
-    outcome = blocker.outcome if blocker.outcome in ("moved", "failed") else "was not deployed"
-    return _refuse(row, f"Held back: it depends on {blocker.stack}, which {outcome}.")
+    job: Job
+    options: DeployOptions
+    progress: Observer
+    prerequisites: Mapping[str, Collection[str]]
+    _blockers: dict[str, Row] = field(default_factory=dict)
+    """For each stack that holds back its dependents, the row that is the first cause."""
+    _has_deployed: bool = False
+    _approval_lock: Lock = field(default_factory=Lock)
+
+    def deploy(self, stack: Stack) -> Row:
+        self.progress.begin(stack)
+        blocked_ids = [other for other in self.prerequisites[stack.id] if other in self._blockers]
+        if blocked_ids:
+            self._blockers[stack.id] = self._blockers[min(blocked_ids)]
+            row = self._hold_back(stack, self._blockers[stack.id])
+        else:
+            row = self._deploy_unblocked(stack)
+        self.progress.end(stack, row)
+        return row
+
+    def _deploy_unblocked(self, stack: Stack) -> Row:
+        row = deploy_stack(
+            self.job,
+            stack,
+            approve=self._approve,
+            repair_drift=self.options.repairs(stack),
+            minutes=self.options.minutes,
+            approved=self.options.hashes.get(stack.id, ""),
+        )
+        if row.outcome == "moved" and self._has_deployed:
+            row = _append_notes(row, SHARED_OBJECT_HINT)
+
+        if row.outcome == "deployed":
+            self._has_deployed = True
+        elif row.outcome != "in-sync":
+            self._blockers[stack.id] = row
+        return excuse_discovered_stack(row, stack) if row.state == "preview-failed" else row
+
+    def _approve(self, row: Row) -> Decision:
+        with self._approval_lock:
+            return Declined(INTERRUPTED) if self.job.is_interrupted() else self.options.approve(row)
+
+    def _hold_back(self, stack: Stack, blocker: Row) -> Row:
+        row = preview_stack(self.job, stack, drift=self.options.repairs(stack))
+        outcome = blocker.outcome if blocker.outcome in ("moved", "failed") else "was not deployed"
+        relation = "it goes after" if stack.destroy else "it depends on"
+        return _refuse(row, f"Held back: {relation} {blocker.stack}, which {outcome}.")
 
 
 def _preview_and_deploy(job: Job, stack: Stack, options: DeployOptions, start_time: float) -> Row:
-    with ExitStack() as cleanup:
-        try:
-            private = cleanup.enter_context(job.host.open_private_directory())
-            result = run_preview(
-                job,
-                stack,
-                private,
-                keep_plan=True,
-                drift=options.repair_drift,
-                approved=options.hashes.get(stack.id, ""),
-            )
-        except Exception as error:  # noqa: BLE001 - this row can say that nothing was deployed
-            return _append_notes(_build_crashed_row(job, stack, options, error), PREVIEW_FAILED)
+    """Preview and deploy under a claim. Start over if another deploy had one of the objects."""
+    objects: ObjectKeys = frozenset()
+    while True:
+        with ExitStack() as cleanup:
+            try:
+                store = job.find_store(stack) if job.parallel > 1 else _NO_STORE
+                claim = cleanup.enter_context(job.claims.hold(store, objects))
+                deploy = _preview_for_deploy(job, stack, options, cleanup, start_time)
+            except Exception as error:  # noqa: BLE001 - this row can say that nothing was deployed
+                return _append_notes(_build_crashed_row(job, stack, options, error), PREVIEW_FAILED)
 
-        timed_row = replace(result.row, seconds=job.host.now() - start_time)
-        deploy = _PreviewedDeploy(job, stack, options, private, replace(result, row=timed_row))
-        if deploy.plan is not None:
-            cleanup.enter_context(deploy.plan)
-        return deploy.run()
+            objects |= list_object_keys(deploy.row)
+            if job.claims.extend(claim, objects):
+                return deploy.run()
+
+
+def _preview_for_deploy(
+    job: Job, stack: Stack, options: DeployOptions, cleanup: ExitStack, start_time: float
+) -> "_PreviewedDeploy":
+    private = cleanup.enter_context(job.host.open_private_directory())
+    result = run_preview(
+        job,
+        stack,
+        private,
+        keep_plan=True,
+        drift=options.repair_drift,
+        approved=options.hashes.get(stack.id, ""),
+    )
+    timed_row = replace(result.row, seconds=job.host.now() - start_time)
+    deploy = _PreviewedDeploy(job, stack, options, private, replace(result, row=timed_row))
+    if deploy.plan is not None:
+        cleanup.enter_context(deploy.plan)
+    return deploy
 
 
 @dataclass(frozen=True, slots=True)
@@ -201,13 +253,22 @@ class _PreviewedDeploy:
 
     def run(self) -> Row:
         row = self.row
+        if row.blocked_by:
+            return _refuse(row, f"Nothing was deployed: `{row.blocked_by}` blocks this row.")
+        if row.state == "waiting":
+            return _refuse(row, _WAITING)
         if row.reason is not None or row.drift_reason is not None:
             return self._end_as_failed()
         if row.state == "in-sync" and not row.upkeep:
             return self._end_as_in_sync()
         if not row.hash:
             return _refuse(row, _NOT_DEPLOYABLE)
+        if self.stack.destroy and (dependents := self._list_remaining_dependents()):
+            return _refuse(row, f"Held back: destroy {join_names(dependents)} first (dependsOn).")
+        return self._deploy_if_approved()
 
+    def _deploy_if_approved(self) -> Row:
+        row = self.row
         decision = self.options.approve(add_context_to_commands(row))
         if isinstance(decision, Declined):
             return _refuse(row, decision.note)
@@ -225,6 +286,19 @@ class _PreviewedDeploy:
 
         return self._apply()
 
+    def _list_remaining_dependents(self) -> list[str]:
+        """Return the stacks that depend on this destroyed one, and are not gone yet."""
+        job = self.job
+        remaining_ids = []
+        for dependent in list_dependents(job, self.stack):
+            if dependent.id not in job.retired_ids:
+                row = preview_stack(job, dependent)
+                if row.state == "in-sync" and not row.has_work:
+                    job.retired_ids.add(dependent.id)
+                else:
+                    remaining_ids.append(dependent.id)
+        return remaining_ids
+
     def _end_as_failed(self) -> Row:
         if self.job.is_interrupted():
             return _refuse(self.row, INTERRUPTED)
@@ -238,7 +312,7 @@ class _PreviewedDeploy:
         """Wait for the workloads as a deploy would, or else a failed wait would pass on a retry."""
         row = replace(self.row, running=None)
         adapter = self.job.adapter(self.stack)
-        if not isinstance(adapter, Waits) or self.plan is None:
+        if not isinstance(adapter, Waits) or self.plan is None or self.stack.destroy:
             return replace(row, outcome="in-sync")
 
         with self._open_deploy_workplace() as workplace:
@@ -257,11 +331,10 @@ class _PreviewedDeploy:
     def _detect_random_render(self) -> Reason | None:
         """Return a reason if the code renders differently each time, so no approval can match."""
         adapter = self.job.adapter(self.stack)
-        if not isinstance(adapter, LooksAgain):
+        if not isinstance(adapter, LooksAgain) or self.stack.destroy:
             return None
 
-        minutes = self.stack.preview_timeout
-        with self.job.open_workplace(self.stack, minutes, self.private) as workplace:
+        with self._open_workplace(self.stack.preview_timeout) as workplace:
             failure = adapter.chance(workplace, self._require_plan())
         return failure.reason if failure else None
 
@@ -276,6 +349,7 @@ class _PreviewedDeploy:
         except Exception as error:  # noqa: BLE001 - the approved row is shown whatever went wrong
             failure = self.job.report_exception(self.stack, error)
             deploy_result = replace(failure, notes=(UNKNOWN_PROGRESS,))
+        self.job.outputs.forget(self.stack.id)
 
         # `running` describes the workloads before the deploy, so it is out of date now.
         row = replace(self.row, running=None, done=deploy_result.done)
@@ -288,7 +362,10 @@ class _PreviewedDeploy:
         minutes = self.options.minutes
         if minutes is None:
             minutes = self.stack.deploy_timeout
-        return self.job.open_workplace(self.stack, minutes, self.private)
+        return self._open_workplace(minutes)
+
+    def _open_workplace(self, minutes: float | None) -> AbstractContextManager[Workplace]:
+        return self.job.open_workplace(self.stack, minutes, self.private, self.result.settings)
 
     def _require_plan(self) -> Plan:
         if self.plan is None:

@@ -8,9 +8,10 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
-from functools import partial
+from functools import cached_property, partial
 from pathlib import Path
 from threading import Lock
+from types import MappingProxyType
 
 from sluiceway.adapters.base import (
     Adapter,
@@ -21,14 +22,23 @@ from sluiceway.adapters.base import (
     Preview,
     Workplace,
 )
+from sluiceway.adapters.capabilities import GivesOutputs, NamesStore, TakesSettings
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.row_masking import mask_row
 from sluiceway.model.rows import Row
+from sluiceway.model.settings import Outputs, SettingValue
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
+from sluiceway.runs.claims import Claims, Store
+from sluiceway.runs.dependencies import DependencyGraph
 from sluiceway.runs.host import Host
+from sluiceway.runs.outputs import OutputTracker
+from sluiceway.runs.settings import Resolution, Sources, list_scalars, resolve_settings
 
+Settings = Mapping[str, SettingValue]
+
+NO_SETTINGS: Settings = MappingProxyType({})
 _MIN_REQUESTS_PER_STACK = 2
 
 
@@ -58,19 +68,50 @@ class Job:
     """How many requests all stacks together may have in flight; 1 when recording or replaying."""
     observe: Callable[[Stack, Preview | Failure], None] = lambda _stack, _preview: None
     """Receives each preview before it becomes a row."""
+    parallel: int = 1
+    """How many stacks may be deployed concurrently. Set it with :meth:`for_deploys`."""
+    deploys_disabled_by: str = ""
+    """The setting that turns ``autoDeploy`` off, such as ``deploys: false``."""
+    previews_sources: bool = False
+    """Whether to preview a source that has no row in this job, to see if its outputs change."""
+    may_read_outputs: Callable[[Stack], bool] = lambda _stack: True
+    """Checks whether this job may start a source's tool."""
 
     # These are fields so that the copies made by replace() share them.
+    outputs: OutputTracker = field(default_factory=OutputTracker, repr=False)
+    claims: Claims = field(default_factory=Claims, repr=False)
+    retired_ids: set[str] = field(default_factory=set, repr=False)
+    """The stacks that this job has destroyed, or has found to be gone."""
     _preparation_lock: Lock = field(default_factory=Lock, repr=False)
     _version_problems: dict[str, Reason | None] = field(default_factory=dict, repr=False)
     _set_up_failures: dict[str, Failure | None] = field(default_factory=dict, repr=False)
     _preparation_failures: dict[str, Failure | None] = field(default_factory=dict, repr=False)
     _built_paths: dict[str, Path] = field(default_factory=dict, repr=False)
+    _stores: dict[str, Store] = field(default_factory=dict, repr=False)
     _listed_objects: dict[str, Sequence[str] | None] = field(default_factory=dict, repr=False)
+
+    @cached_property
+    def stacks_by_id(self) -> Mapping[str, Stack]:
+        return {stack.id: stack for stack in self.stacks}
+
+    @cached_property
+    def graph(self) -> DependencyGraph:
+        return DependencyGraph(self.stacks)
+
+    @cached_property
+    def _positions(self) -> Mapping[str, int]:
+        return {stack.id: position for position, stack in enumerate(self.stacks)}
 
     def for_scan(self, workers: int) -> "Job":
         """Return a copy for previews only, in which ``workers`` stacks share the requests."""
-        share = max(_MIN_REQUESTS_PER_STACK, self.requests // workers)
-        return replace(self, requests=min(self.requests, share), scanning=True)
+        return replace(self, requests=self._share_requests(workers), scanning=True)
+
+    def for_deploys(self, parallel: int) -> "Job":
+        """Return a copy with which ``parallel`` threads may deploy at a time."""
+        return replace(self, requests=self._share_requests(parallel), parallel=parallel)
+
+    def _share_requests(self, workers: int) -> int:
+        return min(self.requests, max(_MIN_REQUESTS_PER_STACK, self.requests // workers))
 
     def is_interrupted(self) -> bool:
         return self.host.is_interrupted()
@@ -91,7 +132,7 @@ class Job:
 
         destination = adapter.destination(stack, self.root, environment)
         # An env file may select its own kubeconfig, so advice has to name the context.
-        if destination and destination.kind == "context" and stack.env_file:
+        if destination and destination.kind == "context" and stack.env_files:
             return replace(destination, is_explicit=True)
         return destination
 
@@ -106,7 +147,7 @@ class Job:
 
     @contextmanager
     def open_workplace(
-        self, stack: Stack, minutes: float | None, private: Path
+        self, stack: Stack, minutes: float | None, private: Path, settings: Settings = NO_SETTINGS
     ) -> Iterator[Workplace]:
         """Open a workplace whose commands share a time limit of ``minutes``."""
         host = self.host
@@ -117,7 +158,7 @@ class Job:
                 runner=runner,
                 private=private,
                 minutes=minutes,
-                neighbours=tuple(other for other in self.stacks if other.id != stack.id),
+                neighbours=self._list_neighbours(stack),
                 built=self._built_paths.get(stack.id),
                 repository=self.repository,
                 former_repositories=self.former_repositories,
@@ -127,6 +168,8 @@ class Job:
                 scanning=self.scanning,
                 wants_values=self.wants_values,
                 wants_facts=bool(stack.rules.protect or stack.rules.auto_deploy),
+                settings=settings,
+                outputs_of=self._find_outputs,
                 requests=self.requests,
                 conceal=host.masker.add,
                 spare=host.masker.exempt,
@@ -142,13 +185,50 @@ class Job:
             )
 
     @contextmanager
-    def open_scratch_workplace(self, stack: Stack) -> Iterator[Workplace]:
+    def open_scratch_workplace(
+        self, stack: Stack, settings: Settings = NO_SETTINGS
+    ) -> Iterator[Workplace]:
         """Open a workplace with a private directory of its own and the preview's time limit."""
         with (
             self.host.open_private_directory() as private,
-            self.open_workplace(stack, stack.preview_timeout, private) as workplace,
+            self.open_workplace(stack, stack.preview_timeout, private, settings) as workplace,
         ):
             yield workplace
+
+    def resolve_settings(
+        self, stack: Stack, sources: Sources | None = None
+    ) -> Resolution | Failure:
+        """Resolve a prepared stack's ``set``. By default, outputs count as they are in the state."""
+        if not stack.settings:
+            return Resolution()
+        if not isinstance(self.adapter(stack), TakesSettings):
+            return unsupported_key_failure(stack, "set")
+        environment = self.host.environment(stack)
+        sources = sources or Sources(self.read_outputs)
+        return resolve_settings(stack.settings, environment, sources, self.host.masker.add)
+
+    def require_settings(self, stack: Stack) -> Settings | Failure:
+        """Return all values of a prepared stack's ``set``, or why one of them is missing."""
+        resolution = self.resolve_settings(stack)
+        if isinstance(resolution, Failure):
+            return resolution
+        return resolution.as_failure() if resolution.waits_for else resolution.values
+
+    def read_outputs(self, stack_id: str) -> Outputs | Failure:
+        """Return the outputs in a stack's state, and mask the secret ones."""
+        return self.outputs.read(stack_id, partial(self._read_outputs_from_state, stack_id))
+
+    def find_store(self, stack: Stack) -> Store:
+        """Identify the release, state or inventory of any stack of the project."""
+        if stack.id not in self._stores:
+            adapter: object = self.host.find_adapter(stack.tool)
+            identity: str | None = ""
+            if isinstance(adapter, NamesStore):
+                environment = self._find_environment(stack)
+                is_known = environment is not None
+                identity = adapter.store(stack, self.root, environment or {}) if is_known else None
+            self._stores[stack.id] = Store(type(adapter), identity)
+        return self._stores[stack.id]
 
     def find_blocker(self, stack: Stack) -> Failure | None:
         """Prepare the stack if necessary, and return why its tool can't run now, or None."""
@@ -233,6 +313,33 @@ class Job:
             return None
         return self.host.environment(stack)
 
+    def _list_neighbours(self, stack: Stack) -> tuple[Stack, ...]:
+        # With thousands of stacks, slicing is many times faster than filtering.
+        position = self._positions.get(stack.id, len(self.stacks))
+        return self.stacks[:position] + self.stacks[position + 1 :]
+
+    def _find_outputs(self, stack: Stack) -> Outputs | Failure | None:
+        has_outputs = isinstance(self.host.find_adapter(stack.tool), GivesOutputs)
+        return self.read_outputs(stack.id) if has_outputs else None
+
+    def _read_outputs_from_state(self, stack_id: str) -> Outputs | Failure:
+        source = self.stacks_by_id.get(stack_id)
+        if source is None or not self.may_read_outputs(source):
+            return Failure(Reason("preparation-failed", "That stack is left out of this job"))
+        blocker = self.find_blocker(source)
+        if blocker is not None:
+            return blocker
+        adapter: object = self.adapter(source)
+        if not isinstance(adapter, GivesOutputs):
+            return unsupported_key_failure(source, "output")
+
+        with self.open_scratch_workplace(source) as workplace:
+            outputs = adapter.read_outputs(workplace)
+        if isinstance(outputs, Outputs):
+            secrets = [output.value for output in outputs.values.values() if output.is_secret]
+            self.host.masker.add(list_scalars(secrets))
+        return outputs
+
     def _list_objects_cached(self, stack: Stack) -> Sequence[str] | None:
         # Only a scan may cache, because nothing is deployed between its previews.
         if not self.scanning:
@@ -248,10 +355,18 @@ class Job:
             return ()
         if self.find_blocker(stack) is not None:
             return None
+        settings = self.require_settings(stack)
+        if isinstance(settings, Failure):
+            return None
 
-        with self.open_scratch_workplace(stack) as workplace:
+        with self.open_scratch_workplace(stack, settings) as workplace:
             addresses = adapter.list_objects(workplace)
         return None if isinstance(addresses, Failure) else addresses
+
+
+def unsupported_key_failure(stack: Stack, key: str) -> Failure:
+    what = f"The adapter for {stack.tool} does not support `{key}`"
+    return Failure(Reason("preparation-failed", what, "Remove that key from sluiceway.yaml."))
 
 
 def _fail_all(stacks: Sequence[Stack], failure: Failure) -> dict[str, Failure]:

@@ -5,12 +5,13 @@ was changed outside the code. The row holds both answers and a hash over them, w
 approves. A row without a hash can't be approved.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import nullcontext
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import closing, nullcontext
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from sluiceway.adapters.base import Preview
+from sluiceway.adapters.capabilities import Destroys
 from sluiceway.model.advice import add_context_to_commands
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.globs import make_glob
@@ -20,9 +21,15 @@ from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure
 from sluiceway.model.rows import Row, State
+from sluiceway.model.rules import apply_rules
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
+from sluiceway.model.settings import list_sources
 from sluiceway.model.stacks import Stack
-from sluiceway.runs.job import Job
+from sluiceway.runs.destroy import review_destroy
+from sluiceway.runs.job import Job, Settings, unsupported_key_failure
+from sluiceway.runs.outputs import Forecast
+from sluiceway.runs.scheduling import run_when_ready
+from sluiceway.runs.settings import Resolution, Sources
 from sluiceway.runs.values import drop_sides
 
 _MISSING_DEPENDENCY_DETAILS = ("namespace-missing", "kind-unknown", "needs-earlier-object")
@@ -50,15 +57,22 @@ class PreviewResult:
     preview: Preview | None = None
     unmasked_diff: Diff | None = field(default=None, repr=False)
     """The row's changes and drift before the secrets in shown values were masked."""
+    settings: Settings = field(default_factory=dict, repr=False)
+    """The values of ``set`` that the preview used. Its deploy must use the same."""
 
 
 def preview_stacks(
-    job: Job, stacks: Sequence[Stack], *, drift: bool = False, progress: Observer = NO_OBSERVER
+    job: Job,
+    stacks: Sequence[Stack],
+    *,
+    drift: bool | Callable[[Stack], bool] = False,
+    progress: Observer = NO_OBSERVER,
 ) -> Iterator[Row]:
-    """Preview up to ``job.concurrency`` stacks at a time. They start and are yielded in id order.
+    """Preview up to ``job.concurrency`` stacks at a time, and yield their rows in id order.
 
-    A stack that is listed twice is previewed once. Closing the iterator early starts no more
-    stacks, and waits for those that are running.
+    They start in that order too, but a stack that reads outputs waits for the previews of their
+    sources. A stack that is listed twice is previewed once. Closing the iterator early starts no
+    more stacks, and waits for those that are running.
     """
     unique_stacks = {stack.id: stack for stack in stacks}.values()
     ordered = sort_by_code_unit(unique_stacks, key=lambda stack: stack.id)
@@ -68,23 +82,18 @@ def preview_stacks(
 
     def preview_with_progress(stack: Stack) -> Row:
         progress.begin(stack)
-        row = preview_stack(job, stack, drift=drift)
+        row = preview_stack(job, stack, drift=drift(stack) if callable(drift) else drift)
         progress.end(stack, row)
         return row
 
-    if workers == 1:
-        yield from map(preview_with_progress, ordered)
-        return
-
-    from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - most runs have one stack
-
-    pool = ThreadPoolExecutor(workers, thread_name_prefix="preview")
-    try:
-        futures = [pool.submit(preview_with_progress, stack) for stack in ordered]
-        for future in futures:
-            yield future.result()
-    finally:
-        pool.shutdown(wait=True, cancel_futures=True)
+    sources = {stack.id: list_sources(stack.settings) for stack in ordered}
+    early_rows: dict[str, Row] = {}
+    with closing(run_when_ready(ordered, sources, preview_with_progress, workers)) as rows:
+        for stack in ordered:
+            while stack.id not in early_rows:
+                row = next(rows)
+                early_rows[row.stack] = row
+            yield early_rows.pop(stack.id)
 
 
 def preview_stack(job: Job, stack: Stack, *, drift: bool = False) -> Row:
@@ -99,7 +108,8 @@ def preview_stack(job: Job, stack: Stack, *, drift: bool = False) -> Row:
     except Exception as error:  # noqa: BLE001 - an adapter's bug fails only this stack
         row = build_failed_row(stack, job.report_exception(stack, error), drift=drift)
 
-    row = _excuse_discovered_stack(row, stack)
+    job.outputs.record(row)
+    row = excuse_discovered_stack(row, stack)
     row = add_context_to_commands(row)
     return replace(row, seconds=job.host.now() - start_time)
 
@@ -118,26 +128,81 @@ def run_preview(  # noqa: PLR0913 - all but three are options
     All commands of the preview share ``previewTimeout``. The drift check gets the same time again.
     """
     blocker = job.find_blocker(stack)
-    if blocker is not None:
-        return PreviewResult(build_failed_row(stack, blocker, drift=drift))
+    resolution = blocker or job.resolve_settings(stack, _find_sources(job, stack))
+    if isinstance(resolution, Failure):
+        result = PreviewResult(build_failed_row(stack, resolution, drift=drift))
+    else:
+        request = _Request(private, keep_plan=keep_plan, drift=drift, approved=approved)
+        result = _preview_unless_waiting(job, stack, resolution, request)
 
+    # A found stack that the user names counts as an entry, but not for `autoDeploy`.
+    origin = job.stacks_by_id.get(stack.id, stack).origin
+    row = apply_rules(
+        result.row, replace(stack, origin=origin), deploys_disabled_by=job.deploys_disabled_by
+    )
+    if stack.destroy and result.preview is not None:
+        row = review_destroy(job, stack, row)
+    return replace(result, row=row)
+
+
+@dataclass(frozen=True, slots=True)
+class _Request:
+    """The arguments of :func:`run_preview`."""
+
+    private: Path
+    keep_plan: bool
+    drift: bool
+    approved: str
+
+
+def _find_sources(job: Job, reader: Stack) -> Sources:
+    def probe(source_id: str) -> Forecast:
+        return job.outputs.probe(source_id, lambda: preview_source(source_id))
+
+    def preview_source(source_id: str) -> Row:
+        with job.host.open_private_directory() as private:
+            return run_preview(job, job.stacks_by_id[source_id], private).row
+
+    # A destroy uses the outputs that the stack was deployed with, whatever becomes of them.
+    if reader.destroy:
+        return Sources(job.read_outputs)
+    get_forecast = probe if job.previews_sources else job.outputs.get_forecast
+    return Sources(job.read_outputs, get_forecast, probe)
+
+
+def _preview_unless_waiting(
+    job: Job, stack: Stack, resolution: Resolution, request: _Request
+) -> PreviewResult:
+    # The source of a destroyed stack may be gone too. That is fine if nothing is left.
+    if not resolution.waits_for or stack.destroy:
+        result = _preview_with_settings(job, stack, resolution.values, request)
+        if not resolution.waits_for or (result.preview and not result.row.has_work):
+            row = add_new_notes(result.row, resolution.notes) if resolution.notes else result.row
+            return replace(result, row=row, settings=resolution.values)
+        if result.preview:
+            _close_plan(result.preview)
+
+    row = build_failed_row(stack, resolution.as_failure(), drift=request.drift)
+    return PreviewResult(replace(row, destination=job.destination(stack)))
+
+
+def _preview_with_settings(
+    job: Job, stack: Stack, settings: Settings, request: _Request
+) -> PreviewResult:
     destination = job.destination(stack)
-    with job.open_workplace(stack, stack.preview_timeout, private) as workplace:
-        preview = job.adapter(stack).preview(
-            replace(workplace, checks_drift=drift, approved=approved), keep=keep_plan
-        )
+    preview = _ask_adapter(job, stack, settings, request)
     if isinstance(preview, Preview):
         preview = _reject_duplicate_addresses(preview)
     job.observe(stack, preview)
 
     if isinstance(preview, Failure):
-        row = build_failed_row(stack, _suggest_dependencies(preview, stack), drift=drift)
+        row = build_failed_row(stack, _suggest_dependencies(preview, stack), drift=request.drift)
         return PreviewResult(replace(row, destination=destination))
 
     row = _build_row(stack, preview)
-    if drift:
-        row, preview = _add_drift(job, stack, row, preview)
-    elif preview.hindrance is not None:
+    if request.drift:
+        row, preview = _add_drift(job, stack, row, preview, settings)
+    if preview.hindrance is not None and (stack.destroy or not request.drift):
         row = replace(row, hash=None, reason=preview.hindrance)
 
     unmasked_diff = Diff(stack.id, row.changes, row.drift or ())
@@ -147,16 +212,37 @@ def run_preview(  # noqa: PLR0913 - all but three are options
     return PreviewResult(drop_sides(row), preview, unmasked_diff)
 
 
+def _ask_adapter(
+    job: Job, stack: Stack, settings: Settings, request: _Request
+) -> Preview | Failure:
+    adapter = job.adapter(stack)
+    if not stack.destroy:
+        preview = adapter.preview
+    elif isinstance(adapter, Destroys):
+        preview = adapter.preview_destroy
+    else:
+        return unsupported_key_failure(stack, "destroy")
+
+    checks_drift = request.drift and not stack.destroy
+    with job.open_workplace(stack, stack.preview_timeout, request.private, settings) as workplace:
+        return preview(
+            replace(workplace, checks_drift=checks_drift, approved=request.approved),
+            keep=request.keep_plan,
+        )
+
+
 def build_failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> Row:
-    """Build the row of a stack whose preview failed. Such a stack is not checked for drift."""
+    """Build the row of a stack whose preview failed or waits. It is not checked for drift."""
     return Row(
         stack.id,
         stack.tool,
-        "preview-failed",
+        "waiting" if failure.waits_for else "preview-failed",
         drift=() if drift else None,
         drift_checked=False if drift else None,
         notes=failure.notes,
-        reason=failure.reason,
+        reason=None if failure.waits_for else failure.reason,
+        waits_for=failure.waits_for,
+        destroys=stack.destroy,
     )
 
 
@@ -178,6 +264,8 @@ def _build_row(stack: Stack, preview: Preview) -> Row:
         footprint=preview.footprint,
         running=preview.running,
         changed_outputs=preview.changed_outputs,
+        destroys=stack.destroy,
+        facts=preview.facts,
     )
 
 
@@ -209,9 +297,11 @@ def _suggest_dependencies(failure: Failure, stack: Stack) -> Failure:
     return replace(failure, reason=replace(reason, next_step=f"{advice} {reason.next_step}"))
 
 
-def _add_drift(job: Job, stack: Stack, row: Row, preview: Preview) -> tuple[Row, Preview]:
+def _add_drift(
+    job: Job, stack: Stack, row: Row, preview: Preview, settings: Settings
+) -> tuple[Row, Preview]:
     """Check for drift. Return the updated row, and the preview that a repair would deploy."""
-    result = _check_drift(job, stack, preview)
+    result = _check_drift(job, stack, preview, settings)
     if isinstance(result, Failure):
         row = replace(row, hash=None, drift=(), drift_checked=False, drift_reason=result.reason)
         return add_new_notes(row, result.notes), preview
@@ -240,10 +330,14 @@ def _add_drift(job: Job, stack: Stack, row: Row, preview: Preview) -> tuple[Row,
     return add_new_notes(row, result.notes), preview
 
 
-def _check_drift(job: Job, stack: Stack, preview: Preview) -> DriftFound | CannotCheck | Failure:
+def _check_drift(
+    job: Job, stack: Stack, preview: Preview, settings: Settings
+) -> DriftFound | CannotCheck | Failure:
+    if stack.destroy:
+        return CannotCheck("A stack with `destroy` is not checked for drift.")
     try:
         # The check gets its own private directory, so that it can't alter the preview's plan.
-        with job.open_scratch_workplace(stack) as workplace:
+        with job.open_scratch_workplace(stack, settings) as workplace:
             result = job.adapter(stack).drift(workplace, preview)
     except Exception as error:  # noqa: BLE001 - the preview succeeded, so its row is still shown
         return job.report_exception(stack, error)
@@ -303,6 +397,7 @@ def _note_limits_of_approval(row: Row, preview: Preview) -> Row:
     if row.hash is None or row.state == "in-sync" or seals is None:
         return row
 
+    row = replace(row, covers_values=seals.digests is not None)
     notes = []
     if seals.digests is None:
         notes.append(Note(f"{NOT_COVERED}: {seals.why}", VALUES_NOT_COVERED))
@@ -311,7 +406,7 @@ def _note_limits_of_approval(row: Row, preview: Preview) -> Row:
     return add_new_notes(row, notes)
 
 
-def _excuse_discovered_stack(row: Row, stack: Stack) -> Row:
+def excuse_discovered_stack(row: Row, stack: Stack) -> Row:
     """Keep a stack that has no entry in ``sluiceway.yaml`` from failing the run.
 
     If no entry uses the stack's tool (origin ``unasked``), every failure is excused, because

@@ -18,9 +18,9 @@ from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import ConfigProblems, Project, open_project
 from sluiceway.commands.reporting import report
+from sluiceway.commands.stack_files import TouchedStacks, find_touched_stacks
 from sluiceway.config import Config
 from sluiceway.config.file import CONFIG_NAMES
-from sluiceway.dashboard.commits.stack_files import TouchedStacks, find_touched_stacks
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.pull_requests.attribution import NO_SEALS, SidePreview, attribute
 from sluiceway.dashboard.pull_requests.base_checkout import BaseCheckout, check_out_base

@@ -1,8 +1,9 @@
 """Maps changed files to the stacks that they touch.
 
-A stack *claims* its path, its ``inputs`` and ``envFile``, the files that its adapter reads, and the
+A stack *claims* its path, its ``inputs`` and env files, the files that its adapter reads, and the
 targets of links among them. A changed file of the project that no stack claims is *shared*. Any
-stack might read it, so it touches all stacks unless ``scan.unrelated`` lists it.
+stack might read it, so it touches all stacks unless ``scan.unrelated`` lists it. A stack that
+reads outputs of a touched stack is touched too.
 """
 
 import os
@@ -19,6 +20,7 @@ from sluiceway.commands.project import Project
 from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.model.globs import GuessedGlob, glob_matches
 from sluiceway.model.stacks import Stack
+from sluiceway.runs.dependencies import find_readers
 
 _LinkFinder = Callable[[Path], list[Path]]
 
@@ -49,12 +51,13 @@ def find_touched_stacks(
     claims: set[_Claim] = set()
     for project in versions:
         claims.update(_list_claims(project, directory, find_links))
+    claim_index = _ClaimIndex(claims)
     unrelated_globs = versions[-1].config.scan.unrelated
 
     touched: set[str] = set()
     for file in sorted(files):
         project_path = os.path.relpath(file, directory or ".")
-        matching = [claim for claim in claims if _is_affected(claim.glob, file)]
+        matching = claim_index.find_affected(file)
         is_accounted_for = (
             project_path.startswith("../")
             or any(not claim.is_loose for claim in matching)
@@ -64,12 +67,34 @@ def find_touched_stacks(
             # Every stack claims at least its own path.
             return TouchedStacks({claim.stack for claim in claims}, shared_file=project_path)
         touched.update(claim.stack for claim in matching)
-    return TouchedStacks(touched)
+    return TouchedStacks(touched | find_readers(touched, versions[-1].stacks))
 
 
-def _is_affected(glob: str, changed_file: str) -> bool:
-    # A submodule, or a link to a directory, changes as a single file above the glob.
-    return glob.startswith(f"{changed_file}/") or glob_matches(glob, changed_file)
+class _ClaimIndex:
+    """Finds the claims on a file without trying the globs of all stacks."""
+
+    def __init__(self, claims: Iterable[_Claim]) -> None:
+        self._by_fixed_prefix: dict[tuple[str, ...], list[_Claim]] = {}
+        self._by_parent: dict[tuple[str, ...], list[_Claim]] = {}
+        for claim in claims:
+            self._by_fixed_prefix.setdefault(_list_fixed_segments(claim.glob), []).append(claim)
+            segments = tuple(claim.glob.split("/"))
+            for length in range(1, len(segments)):
+                self._by_parent.setdefault(segments[:length], []).append(claim)
+
+    def find_affected(self, changed_file: str) -> list[_Claim]:
+        segments = tuple(changed_file.split("/"))
+        # A submodule, or a link to a directory, changes as a single file above the glob.
+        claims = list(self._by_parent.get(segments, ()))
+        for length in range(len(segments) + 1):
+            candidates = self._by_fixed_prefix.get(segments[:length], ())
+            claims += [claim for claim in candidates if glob_matches(claim.glob, changed_file)]
+        return claims
+
+
+def _list_fixed_segments(glob: str) -> tuple[str, ...]:
+    """Return the segments of a glob up to its first wildcard."""
+    return tuple(takewhile(lambda part: "*" not in part and "?" not in part, glob.split("/")))
 
 
 def _list_claims(project: Project, directory: str, find_links: _LinkFinder) -> Iterator[_Claim]:
@@ -84,10 +109,7 @@ def _list_claims(project: Project, directory: str, find_links: _LinkFinder) -> I
 
 def _list_globs(stack: Stack, root: Path, directory: str, find_links: _LinkFinder) -> Iterator[str]:
     """Yield the globs of a stack's files relative to ``root``, following links within the repo."""
-    pending = list(stack.inputs)
-    if stack.env_file:
-        pending.append(stack.env_file)
-    pending += _get_path_globs(stack.path)
+    pending = [*stack.inputs, *stack.env_files, *_get_path_globs(stack.path)]
     adapter = find_adapter(stack.tool)
     if isinstance(adapter, ReadsElsewhere):
         pending += adapter.reads(stack, root)
@@ -117,7 +139,7 @@ def _find_link_targets(glob: str, root: Path, find_links: _LinkFinder) -> Iterat
     if "\0" in glob:
         return
     segments = glob.split("/")
-    fixed = list(takewhile(lambda segment: "*" not in segment and "?" not in segment, segments))
+    fixed = _list_fixed_segments(glob)
     prefix = Path(os.path.normpath(root.joinpath(*fixed)))
     pattern = "/".join(segments[len(fixed) :])
 

@@ -1,0 +1,75 @@
+"""Remembers the outputs of a job's stacks, and what its previews say about them."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from threading import Lock
+from typing import Literal
+
+from sluiceway.model.results import Failure
+from sluiceway.model.rows import Row
+from sluiceway.model.settings import Outputs
+
+
+@dataclass(frozen=True, slots=True)
+class Forecast:
+    """What a stack's pending deploy would do to its outputs."""
+
+    state: Literal["previewed", "waiting", "failed"] = "previewed"
+    changed: frozenset[str] = frozenset()
+
+    @classmethod
+    def from_row(cls, row: Row) -> "Forecast":
+        if row.state == "waiting":
+            return cls("waiting")
+        if row.state == "preview-failed":
+            return cls("failed")
+        # A destroy is refused for as long as a living stack reads its outputs.
+        if row.outcome in ("deployed", "in-sync") or row.destroys:
+            return cls()
+        return cls(changed=frozenset(row.changed_outputs))
+
+    def may_change(self, name: str) -> bool:
+        """Check one output. A stack that waits for its own inputs may change any of them."""
+        return self.state == "waiting" or name in self.changed
+
+
+class OutputTracker:
+    """Reads each stack's outputs once, and again after its deploy. It is thread-safe."""
+
+    def __init__(self) -> None:
+        self._outputs: dict[str, Outputs | Failure] = {}
+        self._forecasts: dict[str, Forecast] = {}
+        self._probed_forecasts: dict[str, Forecast] = {}
+        self._locks: dict[tuple[str, str], Lock] = {}
+
+    def read(self, stack_id: str, read_state: Callable[[], Outputs | Failure]) -> Outputs | Failure:
+        with self._lock("read", stack_id):
+            if stack_id not in self._outputs:
+                self._outputs[stack_id] = read_state()
+            return self._outputs[stack_id]
+
+    def forget(self, stack_id: str) -> None:
+        """Drop what is out of date after a deploy of the stack, even one that failed."""
+        with self._lock("read", stack_id):
+            self._outputs.pop(stack_id, None)
+        self._probed_forecasts = {}
+
+    def record(self, row: Row) -> None:
+        """Remember a row that the job reports."""
+        self._forecasts[row.stack] = Forecast.from_row(row)
+
+    def get_forecast(self, stack_id: str) -> Forecast | None:
+        """Return the forecast of the stack's last reported row, if the job has one."""
+        return self._forecasts.get(stack_id)
+
+    def probe(self, stack_id: str, preview: Callable[[], Row]) -> Forecast:
+        """Like :meth:`get_forecast`, but preview a stack that has no row, without reporting it."""
+        with self._lock("probe", stack_id):
+            forecast = self._forecasts.get(stack_id) or self._probed_forecasts.get(stack_id)
+            if forecast is None:
+                forecast = Forecast.from_row(preview())
+                self._probed_forecasts[stack_id] = forecast
+            return forecast
+
+    def _lock(self, purpose: str, stack_id: str) -> Lock:
+        return self._locks.setdefault((purpose, stack_id), Lock())

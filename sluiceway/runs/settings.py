@@ -1,0 +1,175 @@
+"""Resolves a stack's ``set`` to values: literals, variables and the outputs of other stacks.
+
+There are no mock values. If an output is missing or about to change, the stack waits.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from sluiceway.adapters.errors import StepFailed, returns_failure
+from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
+from sluiceway.model.rows import AwaitedOutput
+from sluiceway.model.settings import Outputs, Setting, SettingValue
+from sluiceway.model.text import join_names
+from sluiceway.processes.environment import is_own_secret
+from sluiceway.runs.outputs import Forecast
+
+SOURCE_UNREADABLE = "source-unreadable"
+"""The id of the reason of a stack whose source's outputs can't be read. It has ``names.stack``."""
+
+
+@dataclass(frozen=True, slots=True)
+class Sources:
+    """Answers questions about the stacks whose outputs are read. Each function takes an id."""
+
+    read_outputs: Callable[[str], Outputs | Failure]
+    get_forecast: Callable[[str], Forecast | None] = lambda _stack_id: None
+    """Returns what this run's preview of the source says, if there is one."""
+    probe: Callable[[str], Forecast] = lambda _stack_id: Forecast("failed")
+    """Previews the source if this run has not."""
+
+
+@dataclass(slots=True)
+class Resolution:
+    """The values of ``set``. If it waits for an output, those values are absent."""
+
+    values: dict[str, SettingValue] = field(default_factory=dict, repr=False)
+    waits_for: list[AwaitedOutput] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+
+    def as_failure(self) -> Failure:
+        """Return the failure that stands for a waiting stack."""
+        waits_for = tuple(dict.fromkeys(self.waits_for))
+        outputs = join_names([f"{item.output} of {item.stack}" for item in waits_for])
+        stack_ids = join_names(list(dict.fromkeys(item.stack for item in waits_for)))
+        reason = Reason(
+            "preparation-failed", f"It waits for outputs: {outputs}", f"Deploy {stack_ids} first."
+        )
+        return Failure(reason, notes=tuple(dict.fromkeys(self.notes)), waits_for=waits_for)
+
+
+@returns_failure
+def resolve_settings(
+    settings: Iterable[Setting],
+    environment: Mapping[str, str],
+    sources: Sources,
+    conceal: Callable[[Iterable[str]], None],
+) -> Resolution:
+    """Find the value of each setting, and mask the secret ones."""
+    resolution = Resolution()
+    # Variables come first, because a missing one makes reading outputs pointless.
+    for setting in sorted(settings, key=lambda setting: bool(setting.stack)):
+        value = _resolve_setting(setting, environment, sources, resolution)
+        if value is None:
+            continue
+        if value.is_secret:
+            conceal(list_scalars(value.value))
+        resolution.values[setting.key] = value
+    return resolution
+
+
+def list_scalars(value: Any) -> Iterator[str]:
+    """Yield the strings and numbers in JSON data as text. This uses no recursion."""
+    pending = [value]
+    while pending:
+        node = pending.pop()
+        if isinstance(node, Mapping):
+            pending.extend(node.values())
+        elif isinstance(node, list | tuple):
+            pending.extend(node)
+        elif node is not None and not isinstance(node, bool):
+            yield str(node)
+
+
+def _resolve_setting(
+    setting: Setting, environment: Mapping[str, str], sources: Sources, resolution: Resolution
+) -> SettingValue | None:
+    if setting.env:
+        return SettingValue(_read_variable(setting, environment), setting.is_secret)
+    if setting.stack:
+        return _resolve_output(setting, sources, resolution)
+    return SettingValue(setting.literal, setting.is_secret, is_literal=True)
+
+
+def _read_variable(setting: Setting, environment: Mapping[str, str]) -> str:
+    name = setting.env
+    if is_own_secret(name):
+        problem = "which is reserved for Sluiceway's own secrets"
+        next_step = "Use another variable."
+    elif environment.get(name):
+        return environment[name]
+    else:
+        problem = "which is empty" if name in environment else "which is not set"
+        next_step = "Set it in this job, or in the stack's envFile."
+
+    what = f"set.{setting.key} reads the environment variable {name}, {problem}"
+    names = {"key": setting.key, "variable": name}
+    raise StepFailed(
+        Reason("preparation-failed", what, next_step, detail="variable-missing", names=names)
+    )
+
+
+def _resolve_output(
+    setting: Setting, sources: Sources, resolution: Resolution
+) -> SettingValue | None:
+    """Return the output's value, or add it to what the stack waits for."""
+    source_id, name = setting.stack, setting.output
+    outputs = sources.read_outputs(source_id)
+    if isinstance(outputs, Failure):
+        raise StepFailed(_unreadable_source_reason(source_id, outputs.reason))
+
+    output = outputs.values.get(name)
+    if output is None or output.value is None:
+        _require_output_to_come(setting, outputs, sources)
+        resolution.waits_for.append(AwaitedOutput(source_id, name, "missing"))
+        if outputs.declared is not None and name not in outputs.declared:
+            resolution.notes.append(f"{source_id} does not declare the output {name} yet.")
+        return None
+
+    forecast = sources.get_forecast(source_id) or Forecast()
+    if forecast.may_change(name):
+        resolution.waits_for.append(AwaitedOutput(source_id, name, "changing"))
+        return None
+    if forecast.state == "failed":
+        resolution.notes.append(
+            f"The preview of {source_id} failed, so its outputs may be about to change. This row "
+            "uses those in its state."
+        )
+    return SettingValue(output.value, setting.is_secret or output.is_secret)
+
+
+def _require_output_to_come(setting: Setting, outputs: Outputs, sources: Sources) -> None:
+    """Raise ``StepFailed`` if no deploy of the source would provide the missing output."""
+    source_id, name = setting.stack, setting.output
+    is_declared = None if outputs.declared is None else name in outputs.declared
+    if not outputs.is_deployed:
+        return
+
+    # The state looks the same for a new output and a null one. Only a preview tells them apart.
+    if is_declared is not False:
+        forecast = sources.probe(source_id)
+        if forecast.state == "failed" or forecast.may_change(name):
+            return
+
+    if is_declared or name in outputs.values:
+        problem = "which is null"
+        next_step = f"Give it a value in {source_id}, or remove the key from `set`."
+    else:
+        problem = "which that stack does not declare"
+        known_names = sorted(outputs.values if outputs.declared is None else outputs.declared)
+        next_step = f"Its outputs are: {join_names(known_names, 10) or 'none'}."
+
+    what = f"set.{setting.key} reads the output {name} of {source_id}, {problem}"
+    names = {"key": setting.key, "stack": source_id, "output": name}
+    raise StepFailed(Reason("preparation-failed", what, next_step, names=names))
+
+
+def _unreadable_source_reason(source_id: str, cause: Reason) -> Reason:
+    return replace(
+        cause,
+        what=f"Not previewed, because the outputs of {source_id} can't be read: {cause.what}",
+        names={**cause.names, "stack": source_id},
+        id=SOURCE_UNREADABLE,
+    )
