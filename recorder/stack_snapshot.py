@@ -4,7 +4,8 @@ The snapshot keeps data and wording apart, so that rewording a message leaves th
 
 Scenarios put the word ``CANARY`` into values, and tests search the snapshots for it to detect
 leaks. This module replaces the word in the places that are allowed to show a value: shown values,
-the job log, the tool's diff and its input files. Anywhere else it stays, for those tests to find.
+value lines, the job log, the tool's diff and its input files. Anywhere else it stays, for those
+tests to find. They know the canary of a secret by what follows the word, even after the replacement.
 """
 
 import json
@@ -16,7 +17,8 @@ from typing import Any, Final
 from recorder.inputs import InputFile, format_inputs
 from recorder.scenarios.player import StackResult
 from sluiceway.job_log import gaps
-from sluiceway.model.changes import ShownValue
+from sluiceway.model.changes import Change, ShownValue, ValueLine
+from sluiceway.model.facts import Facts
 from sluiceway.model.rows import Row
 from sluiceway.reports.text import row_lines
 
@@ -78,6 +80,7 @@ def build_stack_snapshot(
         optional_data["upkeep"] = row.upkeep
         optional_data["refreshed"] = row.refreshed
         optional_data["footprint"] = list(row.footprint.addresses)
+        optional_data["facts"] = row.facts and _build_facts_data(row.facts)
     if row_with_all_values:
         optional_data["allValues"] = _list_values_by_address(row_with_all_values)
     optional_data["log"] = [_normalize_tool_line(line) for line in printed.log]
@@ -105,11 +108,31 @@ def _build_result_data(result: StackResult, row: Row | None) -> dict[str, Any]:
     row_names = _collect_names(row) if row else set()
     data = dict(json.loads(json.dumps(result), object_hook=_replace_canary_in_json_object))
 
+    # Snapshots of earlier releases lack these keys, and must keep passing. The text shows them.
+    for change in data.get("changes", ()):
+        change.pop("computedKeys", None)
+        change.pop("deferredKeys", None)
+
     for key, reason in _get_reasons(result).items():
         data[key] = _build_reason_data(reason, row_names)
     if row:
         data["notes"] = [{"mentions": _find_mentions(note, row_names)} for note in row.notes]
     return data
+
+
+def _build_facts_data(facts: Facts) -> dict[str, Any]:
+    collateral = {
+        address: None if objects is None else [obj.address for obj in objects]
+        for address, objects in facts.collateral.items()
+    }
+    optional_data = {
+        "codeTypes": list(facts.code_types),
+        "overwritten": list(facts.overwritten),
+        "collateral": collateral,
+        "previousTypes": dict(facts.previous_types),
+    }
+    present_data = {key: value for key, value in optional_data.items() if value}
+    return {"isFirstDeploy": facts.is_first_deploy, **present_data}
 
 
 def _get_reasons(result: StackResult) -> dict[str, dict[str, Any]]:
@@ -183,14 +206,29 @@ def _normalize_tool_line(line: str) -> str:
 
 def _normalize_row(row: Row) -> Row:
     """Return ``row`` without its duration, and with the canary replaced in its shown values."""
-    changes = []
-    for change in row.changes:
-        edits = tuple(
-            replace(edit, values=_replace_canary_in_values(edit.values)) for edit in change.edits
-        )
-        values = _replace_canary_in_values(change.values)
-        changes.append(replace(change, values=values, edits=edits))
-    return replace(row, seconds=0.0, changes=tuple(changes))
+    changes = tuple(map(_replace_canary_in_change, row.changes))
+    drift = row.drift and tuple(map(_replace_canary_in_change, row.drift))
+    return replace(row, seconds=0.0, changes=changes, drift=drift)
+
+
+def _replace_canary_in_change(change: Change) -> Change:
+    edits = (replace(edit, values=_replace_canary_in_values(edit.values)) for edit in change.edits)
+    return replace(
+        change,
+        values=_replace_canary_in_values(change.values),
+        edits=tuple(edits),
+        value_lines=tuple(map(_replace_canary_in_value_line, change.value_lines)),
+    )
+
+
+def _replace_canary_in_value_line(line: ValueLine) -> ValueLine:
+    return replace(
+        line,
+        old=line.old and _replace_canary(line.old),
+        new=line.new and _replace_canary(line.new),
+        block=tuple(map(_replace_canary, line.block)),
+        context=_replace_canary(line.context),
+    )
 
 
 def _replace_canary_in_values(values: Iterable[ShownValue]) -> tuple[ShownValue, ...]:
@@ -203,11 +241,12 @@ def _replace_canary_in_values(values: Iterable[ShownValue]) -> tuple[ShownValue,
 
 
 def _replace_canary_in_json_object(json_object: dict[str, Any]) -> dict[str, Any]:
-    """Replace the canary if the object is a shown value: a ``path`` with ``old`` or ``new``."""
+    """Replace the canary if the object is a shown value or a value line, which have a ``path``."""
     if "path" in json_object:
-        for side in ("old", "new"):
-            if side in json_object:
-                json_object[side] = _replace_canary(json_object[side])
+        for key in json_object.keys() & {"old", "new", "context"}:
+            json_object[key] = _replace_canary(json_object[key])
+        if "block" in json_object:
+            json_object["block"] = list(map(_replace_canary, json_object["block"]))
     return json_object
 
 

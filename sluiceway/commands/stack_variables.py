@@ -7,7 +7,7 @@ from pathlib import Path
 
 from sluiceway.adapters.decryption import decrypt_with
 from sluiceway.adapters.errors import StepFailed, returns_failure
-from sluiceway.job_log.masking import Masker, MaybeSecret
+from sluiceway.job_log.masking import HiddenValue, Masker
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Runner
 from sluiceway.processes.env_files import EnvFileProblem, Variables, parse_env, read_env_file
@@ -56,7 +56,7 @@ def _values_to_mask(file_variables: Mapping[str, str]) -> Iterator[str]:
         if name.startswith("TF_VAR_"):
             # A root module's variable may be part of a resource's address. The adapter adds the
             # sensitive ones as real secrets.
-            yield MaybeSecret(value)
+            yield HiddenValue(value)
         elif name not in _DESTINATION_VARIABLES:
             yield value
 

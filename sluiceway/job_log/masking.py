@@ -4,6 +4,7 @@ Adapters register secret values before they run a command that could print them.
 output is then searched for every spelling of those values, and each match becomes ``***``.
 """
 
+import heapq
 import re
 import threading
 from collections.abc import Iterable, Iterator, Mapping
@@ -29,6 +30,8 @@ _MAX_PERCENT_DECODINGS = 2
 """A URL inside another URL's query is encoded twice."""
 _MIN_STRINGS_FOR_INDEX = 100
 """With fewer strings, it is faster to rule out a line by searching it for each of them."""
+_MAX_INDEXED_LENGTH = 4096
+"""Trying a longer string at each offset of a repetitive text would take quadratic time."""
 
 
 class MaybeSecret(str):
@@ -37,6 +40,12 @@ class MaybeSecret(str):
     It is masked, except inside an object's kind or name. A plain word is not masked inside a longer
     word either, so the value ``text`` leaves ``context`` readable.
     """
+
+    __slots__ = ()
+
+
+class HiddenValue(MaybeSecret):
+    """A :class:`MaybeSecret` that ``--values`` treats as a secret, such as one from an env file."""
 
     __slots__ = ()
 
@@ -55,6 +64,7 @@ class Masker:
         self._folded_secrets = FoldedSecrets()
         self._maybe_secrets = _StringSet()
         self._exempt_names = _StringSet()
+        self._unsearched_secrets: set[str] = set()
 
     def add(self, values: Iterable[str]) -> None:
         """Mask these values from now on."""
@@ -62,6 +72,12 @@ class Masker:
         base64_fragments: set[str] = set()
         maybe_secrets: set[str] = set()
         for value in values:
+            is_too_short = len(value.strip()) < MIN_MASKED_LENGTH
+            if isinstance(value, HiddenValue) or (
+                is_too_short and not isinstance(value, MaybeSecret)
+            ):
+                self._unsearched_secrets.add(str(value))
+
             if isinstance(value, MaybeSecret):
                 maybe_secrets.update(list_spellings(value))
             else:
@@ -119,6 +135,14 @@ class Masker:
     def mask_secrets(self, text: str) -> str:
         """Replace the known values with ``***``, ignoring each :class:`MaybeSecret`."""
         return apply_gaps(text, [Gap(start, end) for start, end in self._find_secrets(text)])
+
+    def find_secrets(self, text: str) -> Iterator[_Span]:
+        """Yield the start and end of each known value, ignoring each :class:`MaybeSecret`."""
+        return self._find_secrets(text)
+
+    def list_unsearched_secrets(self) -> set[str]:
+        """Return what :meth:`find_secrets` misses: short secrets and each :class:`HiddenValue`."""
+        return self._unsearched_secrets.copy()
 
     def _find_secrets(self, text: str, decodings: int = _MAX_PERCENT_DECODINGS) -> Iterator[_Span]:
         yield from self._secrets.find_spans(text)
@@ -209,6 +233,17 @@ def _percent_decode(text: str) -> tuple[str, list[int]]:
     return "".join(pieces), offsets
 
 
+def _find_long_string(text: str, string: str) -> Iterator[_Span]:
+    """Yield spans that cover each occurrence, without visiting all those that overlap."""
+    start = text.find(string)
+    while start >= 0:
+        end = start + len(string)
+        reach = min(len(text), end + len(string) - 1)
+        is_overlapped = text.find(string, start + 1, reach) >= 0
+        yield start, reach if is_overlapped else end
+        start = text.find(string, end)
+
+
 class _StringSet:
     """A set of strings that can all be searched for in a single pass. It is thread-safe.
 
@@ -217,8 +252,9 @@ class _StringSet:
     """
 
     def __init__(self) -> None:
-        # Both are replaced and never mutated, so a search needs no lock.
+        # These are replaced and never mutated, so a search needs no lock.
         self._strings: frozenset[str] = frozenset()
+        self._long_strings: frozenset[str] = frozenset()
         self._lengths_by_prefix: Mapping[str, frozenset[int]] = {}
         self._write_lock = threading.Lock()
 
@@ -228,7 +264,9 @@ class _StringSet:
         long_enough = {string for string in variants if len(string) >= MIN_MASKED_LENGTH}
 
         with self._write_lock:
-            new_strings = long_enough - self._strings
+            very_long = {string for string in long_enough if len(string) > _MAX_INDEXED_LENGTH}
+            self._long_strings |= very_long
+            new_strings = long_enough - very_long - self._strings
             if not new_strings:
                 return
             index = dict(self._lengths_by_prefix)
@@ -240,6 +278,12 @@ class _StringSet:
 
     def find_spans(self, text: str) -> Iterator[_Span]:
         """Yield every occurrence of every string, from left to right."""
+        if len(text) <= _MAX_INDEXED_LENGTH or not self._long_strings:
+            return self._find_indexed(text)
+        long_spans = (_find_long_string(text, string) for string in self._long_strings)
+        return heapq.merge(self._find_indexed(text), *long_spans, key=lambda span: span[0])
+
+    def _find_indexed(self, text: str) -> Iterator[_Span]:
         index, strings = self._lengths_by_prefix, self._strings
         if len(strings) < _MIN_STRINGS_FOR_INDEX and not any(string in text for string in strings):
             return

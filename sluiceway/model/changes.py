@@ -1,7 +1,7 @@
 """Describes what a deploy would do to each object, in the same form for every tool.
 
 A change names the fields that differ, but not their values, which may be secrets. The only values
-in it are those that ``dashboard.showValues`` allows.
+that are reported are those that ``dashboard.showValues`` allows, and those of ``--values``.
 """
 
 from dataclasses import dataclass, field
@@ -19,6 +19,8 @@ __all__ = [
     "Op",
     "ShownValue",
     "Tracking",
+    "ValueLine",
+    "ValueRemark",
     "repeated_address",
     "sort_changes",
 ]
@@ -26,6 +28,7 @@ __all__ = [
 Op = Literal["create", "update", "replace", "delete", "none"]
 Tracking = Literal["import", "forget", "move"]
 EditOp = Literal["add", "change", "remove", "reorder"]
+ValueRemark = Literal["changes", "same", "may-change", "layout", "comments"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +56,25 @@ class Edit:
     """The values at or below ``path`` that may be shown."""
     parts: tuple[str, ...] = ()
     """The keys of a map that is added or removed as a whole."""
+
+
+@dataclass(frozen=True, slots=True)
+class ValueLine:
+    """One difference as ``--values`` shows it, without its secrets. Not hashed."""
+
+    op: EditOp
+    """What a deploy does. In drift, that is what a repair does."""
+    path: str
+    """It may lead into a JSON or YAML text. It is empty for the whole object."""
+    old: str | None = None
+    new: str | None = None
+    block: tuple[str, ...] = ()
+    """Instead of ``old`` and ``new``: lines that start with ``+``, ``-``, ``…`` or a space."""
+    remark: ValueRemark | None = None
+    context: str = ""
+    """For an item of a set, its fields that stay the same."""
+    field: str = ""
+    """The path of the ``FieldSides`` that this line is about."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,6 +123,8 @@ class Change:
 
     A create has one item with an empty path, for all that the code states. A delete needs none.
     """
+    value_lines: tuple[ValueLine, ...] = ()
+    """What may be shown of ``sides``. Sluiceway sets this, and an adapter never does."""
 
     def __post_init__(self) -> None:
         # An inconsistent change is a bug in an adapter, and never caused by a tool's output.

@@ -12,6 +12,7 @@ from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 VALUES_NOT_COVERED = "values-not-covered"
 CLUSTER_NOT_TIED = "cluster-not-tied"
 SHARED_OBJECTS = "shared-objects"
+ABOUT_VALUES = "about-values"
 REFUSED = "refused"
 BLOCKED = "blocked"
 NEEDS_APPROVAL = "needs-approval"

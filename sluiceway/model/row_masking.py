@@ -13,7 +13,7 @@ from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.notes import edit_note
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
-from sluiceway.model.show_values import mask_value
+from sluiceway.model.show_values import mask_apart, mask_value
 
 BRACKETED_SEGMENT = r'\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?'
 """A regular expression for an index, an item's name or a quoted key in a written path."""
@@ -60,6 +60,11 @@ class _RowMasker:
             values=self._mask_values(change.values, address),
             edits=self._mask_edits(change.edits, address),
             holders=holders,
+            # The values are already redacted. The field has to match the masked paths of the edits.
+            value_lines=tuple(
+                replace(line, field=self.mask_item_names(line.field, address))
+                for line in change.value_lines
+            ),
         )
 
     def mask_note(self, note: str, row: Row) -> str:
@@ -91,10 +96,17 @@ class _RowMasker:
             replace(
                 edit,
                 path=self.mask_item_names(edit.path, address),
-                values=self._mask_values(edit.values, address),
+                values=tuple(self._mask_readable_value(value, address) for value in edit.values),
             )
             for edit in edits
         )
+
+    def _mask_readable_value(self, value: ShownValue, address: str) -> ShownValue:
+        """Mask a value of an edit. It is not hashed, so it can be cut where that is most useful."""
+        if not value.old or not value.new:
+            return self._mask_values((value,), address)[0]
+        old, new = mask_apart(value.old, value.new, self._mask_text)
+        return ShownValue(self.mask_item_names(value.path, address), old, new)
 
     def _mask_values(self, values: tuple[ShownValue, ...], address: str) -> tuple[ShownValue, ...]:
         return tuple(

@@ -81,6 +81,10 @@ class Row:
     """Whether ``autoDeploy`` lets the row go out. None if the stack has no such rules."""
     changed_outputs: tuple[str, ...] = ()
     """The outputs that a deploy of this row would add, change or remove."""
+    has_values: bool = False
+    """True if the row was made with ``--values``. See ``value_lines.without_values``."""
+    target_name: str | None = None
+    """The stack's target, if its entry has targets."""
     facts: Facts | None = field(default=None, repr=False, compare=False)
     """What the adapter reported for the rules. Like ``covers_values``, it is never stored."""
     covers_values: bool = field(default=False, repr=False, compare=False)

@@ -9,12 +9,14 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from sluiceway.model.changes import ShownValue
+from sluiceway.model.differences import count_common_ends
 from sluiceway.model.path_patterns import POD_LISTS, POD_SPECS, Item, Step, parse_pattern
 from sluiceway.model.paths import write_path
 from sluiceway.model.trees import MISSING, Float
 
 MAX_VALUE_LENGTH = 40
 """In code points. A longer value is shortened in the middle."""
+_CONTEXT_LENGTH = 14
 
 COMMON_PATHS = (
     "spec..containers[*].image",
@@ -138,9 +140,36 @@ def shorten(text: str) -> str:
     return _remember_original(f"{text[:19]}…{text[-20:]}", text)
 
 
+def mask_apart(old: str, new: str, mask_secrets: Callable[[str], str]) -> tuple[str, str]:
+    """Mask two shown values. If they then look the same, cut them around their difference."""
+    shown = mask_value(old, mask_secrets), mask_value(new, mask_secrets)
+    old, new = _get_original(old), _get_original(new)
+    if shown[0] != shown[1] or old == new:
+        return shown
+
+    masked_old, masked_new = mask_secrets(old), mask_secrets(new)
+    if masked_old == masked_new:
+        return shown
+    if (masked_old, masked_new) != (old, new):
+        # The part that differs may be the secret that the new one replaces.
+        return "***", shown[1]
+
+    start = max(0, count_common_ends(old, new)[0] - _CONTEXT_LENGTH)
+    return _excerpt(old, start), _excerpt(new, start)
+
+
+def _excerpt(text: str, start: int) -> str:
+    end = start + MAX_VALUE_LENGTH - len("……")
+    return ("…" if start else "") + text[start:end] + ("…" if end < len(text) else "")
+
+
+def _get_original(shown: str) -> str:
+    return shown.original if isinstance(shown, _Shortened) else shown
+
+
 def mask_value(shown: str, mask_secrets: Callable[[str], str]) -> str:
     """Mask the secrets in a shown value. The result is a plain string without the original."""
-    original = shown.original if isinstance(shown, _Shortened) else shown
+    original = _get_original(shown)
     # A boolean reveals nothing, even if some secret has the same text.
     masked = original if original in {"true", "false"} else mask_secrets(original)
     if masked == original:

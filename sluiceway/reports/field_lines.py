@@ -9,22 +9,31 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import groupby
+from itertools import compress, groupby
 from typing import NamedTuple
 
-from sluiceway.model.changes import Change, Edit, Holder, ShownValue
+from sluiceway.model.changes import Change, Edit, Holder, ShownValue, ValueLine
 from sluiceway.model.list_alignment import common_prefix_length
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.paths import ancestors, write_path
+from sluiceway.model.paths import ancestors, is_within, write_path
 from sluiceway.model.row_masking import BRACKETED_SEGMENT
 from sluiceway.model.rows import field_paths, keys_without_edit
 from sluiceway.model.show_values import POD_SPEC_PREFIX
-from sluiceway.model.text import make_visible
+from sluiceway.model.text import format_count, make_visible
+from sluiceway.model.value_lines import NOT_KNOWN
+from sluiceway.reports.value_display import (
+    VALUE_REMARKS,
+    BlockLine,
+    PathSet,
+    display_value,
+    select_lines,
+)
 
 _EDIT_SIGNS = {"add": "+", "change": "~", "remove": "-", "reorder": "~"}
 
 # Drift uses words. A sign would suggest what the deploy does, which is the opposite.
 _DRIFT_WORDS = {"add": "added", "change": "changed", "remove": "removed", "reorder": "reordered"}
+_OPPOSITE_OPS = {"add": "remove", "remove": "add"}
 
 _MAX_PARTS = 6
 _MAX_DESCRIPTION_LINES = 6
@@ -57,7 +66,7 @@ class FieldLine:
     """One line. It starts with our own ``sign`` or ``word``, and the rest is untrusted."""
 
     name: str
-    """A field path, or the name of a field manager."""
+    """A field path or the name of a field manager. It is empty on a line about the object."""
     sign: str = ""
     word: str = ""
     value: str | None = None
@@ -66,35 +75,35 @@ class FieldLine:
     owner_details: str = ""
     """Set only if ``name`` is a field manager: how and when it wrote, in parentheses."""
     is_owner: bool = False
+    block: tuple[BlockLine, ...] = ()
+    """The lines of a text or a tree, which go below this one."""
 
     @property
     def full_name(self) -> str:
         return self.name + self.owner_details
 
 
-def change_lines(change: Change) -> list[FieldLine]:
-    """Describe what a deploy does to the fields of an object."""
+_FORCES_REPLACE = Remark("forces the replace", destructive=True)
+_REORDERED = Remark("in another order")
+
+
+def change_lines(change: Change, *, legacy: bool = False) -> list[FieldLine]:
+    """Describe what a deploy does to the fields of an object. See ``RowView`` for ``legacy``."""
     # A takeover without an update changes only the tool's own bookkeeping.
     if change.op == "none" and change.tracking == "import":
         return []
 
-    lines_with_keys = _lines_of_changed_keys(change)
-    owners = _owners_by_path(change)
-    if change.tracking != "import":
-        listed_paths = {line.name for line, _ in lines_with_keys}
-        for path in sorted_unique(owners.keys() - listed_paths):
-            lines_with_keys.append((FieldLine(path), ()))
-
-    replace_keys = set(change.replace_keys)
-    lines = []
-    for line, keys in lines_with_keys:
-        remarks = list(line.remarks)
-        if not replace_keys.isdisjoint(keys):
-            remarks.append(Remark("forces the replace", destructive=True))
-        if line.name in owners:
-            remarks.append(Remark("owned by", _join_managers(owners[line.name])))
-        lines.append(replace(line, remarks=tuple(remarks)))
-    return _shorten_paths(_collapse_descriptions(lines))
+    if legacy:
+        change = _as_in_earlier_versions(change)
+    computed_keys = set(change.computed_keys) - set(change.replace_keys)
+    lines = _describe_values(change, computed_keys) + _describe_paths(change, computed_keys)
+    if not legacy:
+        lines.sort(key=lambda line: _FORCES_REPLACE not in line.remarks)
+    lines = _shorten_paths(_collapse_descriptions(lines))
+    if computed_keys:
+        count = format_count(len(computed_keys), "computed attribute")
+        lines.append(FieldLine("", word=f"{count}, known after the deploy"))
+    return lines
 
 
 def drift_lines(change: Change) -> list[FieldLine]:
@@ -102,14 +111,19 @@ def drift_lines(change: Change) -> list[FieldLine]:
     lines = []
     unowned_keys = set(change.changed_keys)
     owned_edits: set[tuple[str, str]] = set()
+    values = change.value_lines
+    owned_values: set[ValueLine] = set()
     for holder in change.holders:
-        lines.append(_owner_line(holder))
+        holder_values = list(compress(values, select_lines(values, _list_owned_paths(holder))))
+        owned_values.update(holder_values)
+        lines.append(_owner_line(holder, holder_values))
         unowned_keys.difference_update(holder.keys)
         owned_edits.update((edit.op, edit.path) for edit in holder.edits)
 
     unowned_edits = [edit for edit in change.edits if (edit.op, edit.path) not in owned_edits]
     other_keys = keys_without_edit(unowned_keys, change.edits)
-    return lines + _drifted_field_lines(unowned_edits, other_keys)
+    unowned_values = [line for line in values if line not in owned_values]
+    return lines + _drifted_field_lines(unowned_edits, other_keys, unowned_values)
 
 
 def object_remarks(change: Change) -> Iterator[Remark]:
@@ -153,6 +167,105 @@ def format_remarks(remarks: Iterable[Remark], escape: Callable[[str], str]) -> s
     return formatted
 
 
+def _as_in_earlier_versions(change: Change) -> Change:
+    """Remove what earlier versions didn't know, and cut long values in the middle as they did."""
+    alike = {value.path: value for value in change.values if value.old == value.new}
+    edits = []
+    for edit in change.edits:
+        hashed = next((alike[key] for key in edit.keys if key in alike), None)
+        if hashed and len(edit.values) == 1 and not edit.path.endswith(".image"):
+            edits.append(replace(edit, values=(replace(hashed, path=edit.values[0].path),)))
+        else:
+            edits.append(edit)
+    return replace(change, edits=tuple(edits), computed_keys=(), deferred_keys=())
+
+
+def _describe_paths(change: Change, computed_keys: set[str]) -> list[FieldLine]:
+    """Return the lines of the fields that are not computed, and have no lines of ``--values``."""
+    lines_with_keys = _lines_of_changed_keys(change)
+    owners = _owners_by_path(change)
+    if change.tracking != "import":
+        listed_paths = {line.name for line, _ in lines_with_keys}
+        for path in sorted_unique(owners.keys() - listed_paths):
+            lines_with_keys.append((FieldLine(path), ()))
+
+    replace_keys = set(change.replace_keys)
+    deferred_keys = set(change.deferred_keys)
+    has_value = _find_paths_with_values(change.value_lines)
+    lines = []
+    for line, keys in lines_with_keys:
+        if has_value.touches(line.name) or (keys and computed_keys.issuperset(keys)):
+            continue
+        remarks = list(line.remarks)
+        if keys and deferred_keys.issuperset(keys):
+            remarks.append(Remark("known after the deploy"))
+        if not replace_keys.isdisjoint(keys):
+            remarks.append(_FORCES_REPLACE)
+        if line.name in owners:
+            remarks.append(Remark("owned by", _join_managers(owners[line.name])))
+        lines.append(replace(line, remarks=tuple(remarks)))
+    return lines
+
+
+def _describe_values(change: Change, computed_keys: set[str]) -> list[FieldLine]:
+    """Return the lines of ``--values``, with the remarks that their edits would have."""
+    values = [
+        line
+        for line in change.value_lines
+        if not (line.new == NOT_KNOWN and is_within(line.path, computed_keys))
+    ]
+    if not values:
+        return []
+
+    replace_keys = set(change.replace_keys)
+    forcing_paths = [edit.path for edit in change.edits if not replace_keys.isdisjoint(edit.keys)]
+    is_forcing = select_lines(values, (*replace_keys, *forcing_paths))
+
+    owners: list[list[Holder]] = [[] for _ in values]
+    if _owners_by_path(change):
+        for holder in change.holders:
+            for line_owners in compress(owners, select_lines(values, _list_owned_paths(holder))):
+                line_owners.append(holder)
+
+    lines = []
+    for value, forces_replace, line_owners in zip(values, is_forcing, owners, strict=True):
+        line = _value_line(value)
+        remarks = [_FORCES_REPLACE] if forces_replace else []
+        if line_owners:
+            remarks.append(Remark("owned by", _join_managers(line_owners)))
+        lines.append(replace(line, remarks=(*line.remarks, *remarks)))
+    return lines
+
+
+def _value_line(value: ValueLine, *, is_drift: bool = False) -> FieldLine:
+    display = display_value(value, is_drift=is_drift)
+    remarks = []
+    if value.op == "reorder" and not is_drift:
+        remarks.append(_REORDERED)
+    if value.remark:
+        remarks.append(Remark(VALUE_REMARKS[value.remark]))
+    if display.excerpt:
+        remarks.append(Remark("", display.excerpt))
+    if value.context:
+        remarks.append(Remark("in", value.context))
+
+    line = FieldLine(value.path, value=display.value, remarks=tuple(remarks), block=display.block)
+    if not value.path:
+        return line
+    if is_drift:
+        return replace(line, word=_DRIFT_WORDS[_OPPOSITE_OPS.get(value.op, value.op)])
+    return replace(line, sign=_EDIT_SIGNS[value.op])
+
+
+def _find_paths_with_values(values: Iterable[ValueLine]) -> PathSet:
+    """Return the fields whose own lines are replaced by those of ``--values``."""
+    return PathSet(line.field or line.path for line in values)
+
+
+def _list_owned_paths(holder: Holder) -> list[str]:
+    return field_paths(holder.keys, holder.edits)
+
+
 def _lines_of_changed_keys(change: Change) -> list[tuple[FieldLine, Sequence[str]]]:
     """Return a line for each edit and for each remaining key, with the keys that it covers."""
     lines: list[tuple[FieldLine, Sequence[str]]] = [
@@ -177,7 +290,7 @@ def _edit_line(edit: Edit) -> FieldLine:
 
     remarks = []
     if edit.op == "reorder":
-        remarks.append(Remark("in another order"))
+        remarks.append(_REORDERED)
     elif contents := _describe_subtree(values_by_subpath, edit.parts):
         remarks.append(Remark("", contents))
     return FieldLine(edit.path, _EDIT_SIGNS[edit.op], value=own_value, remarks=tuple(remarks))
@@ -226,7 +339,7 @@ def _join_managers(holders: Iterable[Holder]) -> str:
     return ", ".join(sorted_unique(holder.manager for holder in holders))
 
 
-def _owner_line(holder: Holder) -> FieldLine:
+def _owner_line(holder: Holder, values: Sequence[ValueLine]) -> FieldLine:
     """Return the line of a field manager, with its drifted fields below it."""
     is_kubectl_scale = (holder.manager, holder.subresource) == ("kubectl", "scale")
     if is_kubectl_scale:
@@ -238,7 +351,7 @@ def _owner_line(holder: Holder) -> FieldLine:
     return FieldLine(
         make_visible(name),
         word="by",
-        below=tuple(_drifted_field_lines(holder.edits, holder.keys)),
+        below=tuple(_drifted_field_lines(holder.edits, holder.keys, values)),
         owner_details=make_visible(details),
         is_owner=True,
     )
@@ -255,10 +368,14 @@ def _describe_write(holder: Holder) -> str:
     return ", ".join(filter(None, (*facts, holder.time)))
 
 
-def _drifted_field_lines(edits: Sequence[Edit], keys: Iterable[str]) -> list[FieldLine]:
+def _drifted_field_lines(
+    edits: Sequence[Edit], keys: Iterable[str], values: Sequence[ValueLine]
+) -> list[FieldLine]:
     lines = [FieldLine(edit.path, word=_DRIFT_WORDS[edit.op]) for edit in edits]
     lines += [FieldLine(key) for key in keys_without_edit(keys, edits)]
-    return _shorten_paths(lines)
+    has_value = _find_paths_with_values(values)
+    other_lines = [line for line in lines if not has_value.touches(line.name)]
+    return _shorten_paths([*(_value_line(value, is_drift=True) for value in values), *other_lines])
 
 
 def _collapse_descriptions(lines: list[FieldLine]) -> list[FieldLine]:

@@ -13,10 +13,13 @@ from xml.etree.ElementTree import Element
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_count, format_duration
+from sluiceway.model.value_lines import FOLD_SIGN
 from sluiceway.reports.field_lines import FieldLine, Remark, count_fields
 from sluiceway.reports.page import element, page_header, render_page
+from sluiceway.reports.value_display import BlockLine
 from sluiceway.reports.view import (
     MAX_STACKS_PER_COMMAND,
+    Group,
     ObjectView,
     RowView,
     deploy_command,
@@ -35,14 +38,17 @@ _STATE_CLASSES: Final = {
     "refused": "bad",
     "pending": "warning",
     "drift": "warning",
+    "waiting": "plain",
     "deployed": "good",
     "in-sync": "good",
     "skipped": "plain",
 }
 _SIGN_CLASSES: Final = {"+": "create", "~": "update", "-": "delete"}
+_BLOCK_CLASSES: Final = {"+": "added", "-": "removed", FOLD_SIGN: "muted"}
 
 # A longer list of objects or fields starts collapsed.
 _MAX_EXPANDED_ITEMS = 25
+_MAX_EXPANDED_LINES = 60
 
 
 def rows_html(
@@ -150,6 +156,7 @@ def _row_article(view: RowView, anchor: str, options: Sequence[str] | None) -> E
         element("h2", badge, " ", element("bdi", row.stack), id=anchor, tabindex="-1"),
         _facts_paragraph(view),
     ]
+    content += [_message_paragraph("Waits", sentence) for sentence in view.waits]
     content += [_message_paragraph(label, reason.text) for label, reason in view.reasons]
     content += _object_lists(view)
     content += _done_lists(view)
@@ -175,6 +182,8 @@ def _facts_paragraph(view: RowView) -> Element:
             facts += [element("strong", count.text, class_="danger"), ", "]
         else:
             facts += [count.text, ", "]
+    for label in view.rule_labels:
+        facts += [element("strong", label, class_="searchable"), ", "]
     if destination := view.row.destination:
         name = element("bdi", destination.name, class_="searchable")
         facts += [f"{destination.kind} ", name, ", "]
@@ -194,11 +203,15 @@ def _object_lists(view: RowView) -> Iterator[Element]:
         yield element("div", _list(_object_items(view.destructive)), class_="list")
     if view.others:
         yield _collapsible_list(_summarize(view.others), _object_items(view.others))
+    if view.groups:
+        yield element("div", _list(map(_group_item, view.groups)), class_="list")
     if view.relabelled:
         title = f"Updates of {view.relabelled.summary}"
         yield _collapsible_list(title, _object_items(view.relabelled.objects), collapsed=True)
     if view.drift:
-        yield _collapsible_list(view.drift_summary, _object_items(view.drift))
+        has_values = any(obj.change.value_lines for obj in view.drift)
+        title = view.drift_summary + (" (now → after a repair)" if has_values else "")
+        yield _collapsible_list(title, _object_items(view.drift))
 
 
 def _done_lists(view: RowView) -> Iterator[Element]:
@@ -233,6 +246,16 @@ def _object_items(objects: Iterable[ObjectView]) -> list[Element]:
     return items
 
 
+def _group_item(group: Group) -> Element:
+    addresses = [element("li", element("code", obj.change.address)) for obj in group.objects]
+    summary = element("summary", format_count(len(addresses), "object"))
+    objects = element("details", summary, _list(addresses, "paths"), class_="paths")
+    label = element("span", "update", class_="op update")
+    return element(
+        "li", label, f" {group.summary}", _field_list(group.fields), objects, class_="item"
+    )
+
+
 def _object_item(verb: str, css_class: str, address: str, *details: Element | None) -> Element:
     label = element("span", verb, class_=f"op {css_class}")
     return element("li", label, " ", element("code", address), *details, class_="item")
@@ -263,12 +286,27 @@ def _field_item(line: FieldLine) -> Element:
     content: list[Element | str | None] = []
     if line.word:
         content.append(f"{line.word} ")
-    content.append(element("code", sign, line.full_name))
+    if line.name:
+        content.append(element("code", sign, line.full_name))
     if line.value is not None:
-        content += [": ", element("code", line.value, class_="value")]
+        content += [": " if line.name else "", element("code", line.value, class_="value")]
     content += map(_remark_span, line.remarks)
+    if line.block:
+        content.append(_block(line.block))
     content.append(_field_list(line.below))
     return element("li", *content, class_=None if line.below else "path")
+
+
+def _block(lines: Sequence[BlockLine]) -> Element:
+    rows = []
+    for line in lines:
+        difference = element("mark", line.difference) if line.difference else None
+        text = element("code", f"{line.sign} {line.start}", difference, line.end)
+        rows.append(element("div", text, class_=_BLOCK_CLASSES.get(line.sign)))
+    block = element("div", *rows, class_="block")
+    if len(lines) <= _MAX_EXPANDED_LINES:
+        return block
+    return element("details", element("summary", format_count(len(lines), "line")), block)
 
 
 def _footer(rows: Sequence[Row], options: Sequence[str] | None) -> Element | None:

@@ -9,10 +9,10 @@ import json
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from sluiceway.model.changes import Change, Edit, Holder, Op, ShownValue
+from sluiceway.model.changes import Change, Edit, Holder, Op, ShownValue, ValueLine
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
-from sluiceway.model.rows import Row, count_changes
+from sluiceway.model.rows import AwaitedOutput, Row, count_changes
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.reports.view import RowView
 
@@ -28,9 +28,11 @@ def to_json(document: Mapping[str, Any]) -> str:
     return text.replace("##[", r"#\u0023[") + "\n"
 
 
-def rows_document(rows: Iterable[Row]) -> Document:
+def rows_document(rows: Iterable[Row], repository: str = "") -> Document:
     """Return the output of ``preview``, ``drift`` and ``deploy``."""
-    return {"version": _FORMAT_VERSION, "stacks": [row_document(row) for row in rows]}
+    # Snapshots are made from `row_document`, and have kept `refreshed` in a place of their own.
+    stacks = [row_document(row) | _omit_none(refreshed=row.refreshed or None) for row in rows]
+    return _omit_none(version=_FORMAT_VERSION, repository=repository or None, stacks=stacks)
 
 
 def check_document(problems: Iterable[Problem], stacks: Iterable[Stack]) -> Document:
@@ -53,6 +55,7 @@ def row_document(row: Row) -> Document:
     return _omit_none(
         stack=row.stack,
         tool=row.tool,
+        target=row.target_name,
         **destination,
         state=row.state,
         hash=row.hash,
@@ -66,6 +69,10 @@ def row_document(row: Row) -> Document:
         reason=_reason_document(row.reason),
         excused=row.excused or None,
         running=row.running,
+        waitsFor=[_awaited_document(awaited) for awaited in row.waits_for] or None,
+        destroys=row.destroys or None,
+        blockedBy=row.blocked_by,
+        autoDeploy=row.auto_deploy,
         outcome=row.outcome,
         done=_done_document(row),
     )
@@ -81,6 +88,9 @@ def _change_document(change: Change) -> Document:
         edits=[_edit_document(edit) for edit in change.edits] or None,
         holders=[_holder_document(holder) for holder in change.holders] or None,
         unchecked=change.unchecked or None,
+        computedKeys=list(sorted_unique(change.computed_keys)) or None,
+        deferredKeys=list(sorted_unique(change.deferred_keys)) or None,
+        valueLines=[_value_line_document(line) for line in change.value_lines] or None,
     )
 
 
@@ -90,6 +100,7 @@ def _drift_document(change: Change) -> Document:
         **_common_object_keys(change, op),
         holders=[_holder_document(holder) for holder in change.holders],
         edits=[_edit_document(edit) for edit in change.edits] or None,
+        valueLines=[_value_line_document(line) for line in change.value_lines] or None,
     )
 
 
@@ -115,6 +126,22 @@ def _edit_document(edit: Edit) -> Document:
 
 def _value_document(value: ShownValue) -> Document:
     return _omit_none(path=value.path, old=value.old, new=value.new)
+
+
+def _value_line_document(line: ValueLine) -> Document:
+    return _omit_none(
+        op=line.op,
+        path=line.path,
+        old=line.old,
+        new=line.new,
+        block=list(line.block) or None,
+        remark=line.remark,
+        context=line.context or None,
+    )
+
+
+def _awaited_document(awaited: AwaitedOutput) -> Document:
+    return _omit_none(stack=awaited.stack, output=awaited.output or None, cause=awaited.cause)
 
 
 def _holder_document(holder: Holder) -> Document:
@@ -154,7 +181,13 @@ def _problem_document(problem: Problem) -> Document:
 
 
 def _stack_document(stack: Stack) -> Document:
-    return _omit_none(stack=stack.id, path=stack.path, tool=stack.tool, options=dict(stack.options))
+    return _omit_none(
+        stack=stack.id,
+        path=stack.path,
+        tool=stack.tool,
+        target=stack.target,
+        options=dict(stack.options),
+    )
 
 
 def _omit_none(**items: object) -> Document:

@@ -81,6 +81,8 @@ def _get_result(view: RowView, *, strict: bool) -> _Result | None:
         return _Result("failure", view.state, ", ".join(count.text for count in view.counts))
     if reason:
         return _Result("skipped", reason.kind, reason.text)
+    if view.state == "waiting":
+        return _Result("skipped", view.state, f"Waits: {' '.join(view.waits)}")
     return None
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Literal
 
-Style = Literal["plain", "head", "create", "update", "delete", "failed"]
+Style = Literal["plain", "head", "create", "update", "delete", "failed", "marked"]
 
 INDENT = "  "
 

@@ -4,6 +4,7 @@ All untrusted text is either escaped or put in a code span. The dashboard reuses
 objects, with its own, stricter function for code spans.
 """
 
+import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from enum import IntEnum
@@ -11,9 +12,12 @@ from enum import IntEnum
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import escape_markdown, format_count, message_to_markdown, to_code_span
+from sluiceway.model.value_lines import without_values
 from sluiceway.reports.field_lines import FieldLine, format_remarks
+from sluiceway.reports.value_display import BlockLine
 from sluiceway.reports.view import (
     Count,
+    Group,
     ObjectView,
     Relabelled,
     RowView,
@@ -24,6 +28,7 @@ from sluiceway.reports.view import (
 
 _MAX_STACKS_IN_HEADER = 20
 _PARAGRAPH_BREAK = "\n\n"
+_THREE_BACKTICKS = re.compile("(?<=``)`")
 
 CodeSpan = Callable[[str], str]
 """A function that wraps an untrusted name in a code span."""
@@ -36,13 +41,14 @@ class _Detail(IntEnum):
     DESTRUCTIVE_OBJECTS = 1
     ALL_OBJECTS = 2
     FIELDS = 3
+    VALUES = 4
 
 
 def rows_markdown(rows: Sequence[Row], options: Sequence[str] | None = ()) -> str:
     """Render rows. ``options`` are the command-line options that a deploy must repeat."""
     if not rows:
         return "No stacks.\n"
-    sections = (_render_row(RowView(row), options, _Detail.FIELDS) for row in rows)
+    sections = (_render_row(RowView(row), options, _Detail.VALUES) for row in rows)
     return _PARAGRAPH_BREAK.join(sections) + "\n"
 
 
@@ -120,13 +126,27 @@ def list_fields(lines: Iterable[FieldLine], code_span: CodeSpan, depth: int = 1)
     indent = "  " * depth
     for line in lines:
         # The sign goes inside the code span. Outside it, `+` or `-` would start another list.
-        item = code_span(f"{line.sign} {line.full_name}" if line.sign else line.full_name)
-        if line.word:
-            item = f"{line.word} {item}"
+        name = f"{line.sign} {line.full_name}" if line.sign else line.full_name
+        item = " ".join(filter(None, (line.word, name and code_span(name))))
         if line.value is not None:
-            item += f": {code_span(line.value)}"
-        yield f"{indent}- {item}{format_remarks(line.remarks, code_span)}"
+            item += f": {code_span(line.value)}" if item else code_span(line.value)
+        item += format_remarks(line.remarks, code_span)
+        if item:
+            yield f"{indent}- {item}"
+        if line.block:
+            yield from _fence_block(line.block, f"{indent}  " if item else indent)
         yield from list_fields(line.below, code_span, depth + 1)
+
+
+def list_groups(
+    groups: Iterable[Group], code_span: CodeSpan, *, fields: bool = True
+) -> Iterator[str]:
+    """Yield a list item for each group, with its addresses and, with ``fields``, its fields."""
+    for group in groups:
+        yield f"- update {group.summary}"
+        if fields:
+            yield from list_fields(group.fields, code_span)
+        yield "  - in " + ", ".join(code_span(obj.change.address) for obj in group.objects)
 
 
 def list_relabelled(
@@ -140,14 +160,30 @@ def list_relabelled(
         yield from (f"  - {code_span(value)}" for value in relabelled.values)
 
 
+def _fence_block(block: Sequence[BlockLine], indent: str) -> Iterator[str]:
+    """Yield a code block. No line of it can hold a fence, so none can end it."""
+    is_diff = any(line.sign in "+-" for line in block)
+    yield f"{indent}```{'diff' if is_diff else 'yaml'}"
+    for line in block:
+        text = line.text if is_diff else line.text.removeprefix("  ")
+        yield indent + _THREE_BACKTICKS.sub(r"\\x60", text)
+    yield f"{indent}```"
+
+
 def _render_row(view: RowView, options: Sequence[str] | None, detail: _Detail) -> str:
     """Render the section of one stack, without a final line break."""
+    has_lost_values = view.row.has_values and detail is _Detail.FIELDS
+    if detail < _Detail.VALUES and view.row.has_values:
+        view = RowView(without_values(view.row))
     row = view.row
-    facts = [*format_counts(view.counts), format_destination(row, to_code_span)]
+    shows_fields = detail >= _Detail.FIELDS
+    labels = [f"**{label}**" for label in view.rule_labels]
+    facts = [*format_counts(view.counts), *labels, format_destination(row, to_code_span)]
 
     changes = _list_at_detail((*view.destructive, *view.others), detail)
     if detail >= _Detail.ALL_OBJECTS:
-        changes += list_relabelled(view.relabelled, to_code_span, values=detail is _Detail.FIELDS)
+        changes += list_groups(view.groups, to_code_span, fields=shows_fields)
+        changes += list_relabelled(view.relabelled, to_code_span, values=shows_fields)
 
     paragraphs = [
         f"### {to_code_span(row.stack)}: {view.state_label}",
@@ -155,12 +191,15 @@ def _render_row(view: RowView, options: Sequence[str] | None, detail: _Detail) -
         "\n".join(changes),
     ]
     if drift := _list_at_detail(view.drift, detail):
-        paragraphs += ["Changed outside the code:", "\n".join(drift)]
+        paragraphs += [view.drift_heading, "\n".join(drift)]
+    paragraphs += [f"Waits: {message_to_markdown(sentence)}" for sentence in view.waits]
     for label, reason in view.reasons:
         paragraphs.append(f"{label}: {message_to_markdown(reason.text)}")
     paragraphs.append("\n".join(_list_done(view, detail)))
     paragraphs.append("\n".join(f"- Note: {message_to_markdown(note)}" for note in row.notes))
-    if detail is not _Detail.FIELDS:
+    if has_lost_values:
+        paragraphs.append("The values of this stack did not fit here. `--values` shows them.")
+    if not shows_fields:
         paragraphs.append("This stack is shortened here. The log shows it in full.")
     if command := view.command(options):
         paragraphs.append(f"To deploy exactly this: {to_code_span(command)}")
@@ -173,7 +212,7 @@ def _list_at_detail(objects: Iterable[ObjectView], detail: _Detail) -> list[str]
         return []
     if detail is _Detail.DESTRUCTIVE_OBJECTS:
         objects = (obj for obj in objects if obj.destructive)
-    return list(list_objects(objects, to_code_span, fields=detail is _Detail.FIELDS))
+    return list(list_objects(objects, to_code_span, fields=detail >= _Detail.FIELDS))
 
 
 def _list_done(view: RowView, detail: _Detail) -> Iterator[str]:
@@ -211,8 +250,8 @@ def _shorten_rows(
     views: Sequence[RowView], options: Sequence[str] | None, max_bytes: int
 ) -> list[str]:
     """Render rows, and reduce the detail of the longest until all fit or none can shrink."""
-    details = [_Detail.FIELDS] * len(views)
-    sections = [_render_row(view, options, _Detail.FIELDS) for view in views]
+    details = [_Detail.VALUES if view.row.has_values else _Detail.FIELDS for view in views]
+    sections = [_render_row(view, options, _Detail.VALUES) for view in views]
     sizes = [_size(section) for section in sections]
 
     while sum(sizes) > max_bytes:

@@ -9,9 +9,9 @@ from typing import Annotated, Any, Literal, NotRequired
 # Pydantic supports the TypedDict of `typing` only from Python 3.12.
 from typing_extensions import TypedDict
 
-from sluiceway.model.changes import EditOp, Op, Tracking
+from sluiceway.model.changes import EditOp, Op, Tracking, ValueRemark
 from sluiceway.model.reasons import Detail, Kind
-from sluiceway.model.rows import Outcome, State
+from sluiceway.model.rows import Blocker, Outcome, State
 from sluiceway.reports.json_schema import Doc, generate_schema
 
 _TITLE = "What sluiceway prints with --format json, version 1"
@@ -58,6 +58,7 @@ Address = Annotated[str, Doc("An object's address: opaque, and unique within one
 Paths = Annotated[list[str], Doc("Field paths, sorted.")]
 Count = Annotated[int, Doc("How many changes.", minimum=0)]
 Tool = Annotated[str, Doc("The tool that deploys the stack, as sluiceway.yaml names it.")]
+Target = Annotated[str, Doc("The stack's target, if its entry has targets.")]
 ObjectType = Annotated[str, Doc("The object's kind.")]
 ObjectName = Annotated[str, Doc("The object's name, or namespace/name.")]
 DisplayedValue = Annotated[str, Doc("The value as displayed, shortened if long.")]
@@ -103,6 +104,33 @@ Edits = Annotated[
 ]
 
 
+class ValueLineDocument(TypedDict):
+    """One difference as --values shows it. Values are written for reading, and hold no secret."""
+
+    op: Annotated[EditOp, Doc("What the deploy does; in drift, what a repair does.")]
+    path: Annotated[str, Doc("It may lead into a JSON or YAML text. Empty for the whole object.")]
+    old: NotRequired[Annotated[str, Doc("The value now, or a placeholder such as (secret).")]]
+    new: NotRequired[Annotated[str, Doc("The value afterwards.")]]
+    block: NotRequired[
+        Annotated[
+            list[str],
+            Doc(
+                "A diff or a tree. Each line starts with +, -, a space, or an ellipsis for a fold."
+            ),
+        ]
+    ]
+    remark: NotRequired[
+        Annotated[
+            ValueRemark,
+            Doc("Whether a value that is not shown changes, or that layout or comments do."),
+        ]
+    ]
+    context: NotRequired[Annotated[str, Doc("For an item of a set, its unchanged fields.")]]
+
+
+ValueLines = Annotated[list[ValueLineDocument], Doc("Only with --values.")]
+
+
 class HolderDocument(TypedDict):
     """Another field manager that owns fields."""
 
@@ -145,6 +173,13 @@ class ChangeDocument(TypedDict):
     unchecked: NotRequired[
         Annotated[bool, Doc("True if the cluster could not check the object yet.")]
     ]
+    computedKeys: NotRequired[
+        Annotated[list[str], Doc("The changedKeys that the code doesn't set, and become unknown.")]
+    ]
+    deferredKeys: NotRequired[
+        Annotated[list[str], Doc("The changedKeys that the code sets to a value not known yet.")]
+    ]
+    valueLines: NotRequired[ValueLines]
 
 
 class DriftDocument(TypedDict):
@@ -162,6 +197,17 @@ class DriftDocument(TypedDict):
         list[HolderDocument], Doc("The owners of those fields, if the tool reports them.")
     ]
     edits: NotRequired[Edits]
+    valueLines: NotRequired[ValueLines]
+
+
+class AwaitedOutputDocument(TypedDict):
+    """An output of another stack that a row waits for."""
+
+    stack: StackId
+    output: NotRequired[Annotated[str, Doc("The output's name, unless it is any of them.")]]
+    cause: Annotated[
+        Literal["missing", "changing"], Doc("It is not there yet, or a pending deploy changes it.")
+    ]
 
 
 class ReasonDocument(TypedDict):
@@ -192,6 +238,7 @@ class RowDocument(TypedDict):
 
     stack: StackId
     tool: Tool
+    target: NotRequired[Target]
     context: NotRequired[
         Annotated[str, Doc("The kubeconfig context that was used, if it is known. Not hashed.")]
     ]
@@ -236,6 +283,19 @@ class RowDocument(TypedDict):
     running: NotRequired[
         Annotated[bool, Doc("Whether the workloads were running. Only for a stack that waits.")]
     ]
+    waitsFor: NotRequired[Annotated[list[AwaitedOutputDocument], Doc("Why the state is waiting.")]]
+    destroys: NotRequired[Annotated[bool, Doc("True if the row retires its stack.")]]
+    blockedBy: NotRequired[
+        Annotated[Blocker, Doc("The key that keeps the row from being deployed. A note says why.")]
+    ]
+    autoDeploy: NotRequired[
+        Annotated[bool, Doc("Whether the row needs no approval. Only for a stack with such rules.")]
+    ]
+    refreshed: NotRequired[
+        Annotated[
+            bool, Doc("True if the hash is that of a repair, even though drift may be empty.")
+        ]
+    ]
     outcome: NotRequired[Annotated[Outcome, Doc("How the deploy ended.")]]
     done: NotRequired[Annotated[DoneDocument, Doc("What the deploy did.")]]
 
@@ -244,6 +304,9 @@ class RowsDocument(TypedDict):
     """What preview, drift and deploy print."""
 
     version: Version
+    repository: NotRequired[
+        Annotated[str, Doc("The repository that the rows are of, if it is known.")]
+    ]
     stacks: Annotated[list[RowDocument], Doc("One row for each stack, in the order of their ids.")]
 
 
@@ -270,6 +333,7 @@ class StackDocument(TypedDict):
     stack: StackId
     path: Annotated[str, Doc("Relative to the root, with forward slashes.")]
     tool: Tool
+    target: NotRequired[Target]
     options: Annotated[
         dict[str, Any], Doc("The tool's options that are set, spelled as in sluiceway.yaml.")
     ]

@@ -24,6 +24,7 @@ STYLES: Final[dict[Style, str]] = {
     "update": "yellow",
     "delete": "bold red",
     "failed": "bold red",
+    "marked": "reverse",
 }
 
 MIN_WIDTH: Final = 20

@@ -14,12 +14,15 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from sluiceway.model.changes import Change
+from sluiceway.model.list_alignment import common_prefix_length
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_count, format_duration, make_visible
+from sluiceway.model.value_lines import hides_values
 from sluiceway.reports.field_lines import FieldLine, Remark, format_remarks
 from sluiceway.reports.lines import INDENT, Line, Span, Style, make_line
+from sluiceway.reports.value_display import BlockLine
 from sluiceway.reports.view import (
     DRIFT_CHECK_FAILED,
     MAX_STACKS_PER_COMMAND,
@@ -34,9 +37,13 @@ from sluiceway.reports.view import (
     stack_options,
 )
 
+FLAG_HINT: Final = "Add --values to see the values."
+PROMPT_HINT: Final = "Answer v to see the values."
+
 _STATE_HEADINGS: Final[dict[str, tuple[str, Style]]] = {
     "pending": ("PENDING", "head"),
     "drift": ("DRIFTED", "head"),
+    "waiting": ("WAITING", "head"),
     "in-sync": ("IN SYNC", "plain"),
     "preview-failed": ("FAILED", "failed"),
     "skipped": ("SKIPPED", "plain"),
@@ -63,26 +70,32 @@ _MESSAGE_COLUMN = 8
 _FIELD_DEPTH = _OBJECT_COLUMN // len(INDENT)
 
 
-def block_lines(rows: Iterable[tuple[Row, bool]]) -> Iterator[list[Line]]:
+def block_lines(rows: Iterable[tuple[Row, bool]], *, hint: str = "") -> Iterator[list[Line]]:
     """Yield the block of each row as it arrives. Blank lines surround blocks of several lines.
 
     Each row comes with the ``seen`` flag of :func:`row_lines`.
     """
     previous_length = 0
     for row, seen in rows:
-        block = list(row_lines(row, seen=seen))
+        block = list(row_lines(row, seen=seen, hint=hint))
         needs_gap = previous_length > 0 and max(previous_length, len(block)) > 1
         previous_length = len(block)
         yield [make_line(""), *block] if needs_gap else block
 
 
-def row_lines(row: Row, *, seen: bool = False) -> Iterator[Line]:
-    """Yield the block of one stack. If the user has just ``seen`` its changes, omit them."""
+def row_lines(row: Row, *, seen: bool = False, hint: str = "") -> Iterator[Line]:
+    """Yield the block of one stack. If the user has just ``seen`` its changes, omit them.
+
+    ``hint`` says how to see values. It is the last line of a row that hides some.
+    """
     view = RowView(row)
     yield _heading_line(view)
-    if row.outcome != "deployed" and not seen:
+    shows_changes = row.outcome != "deployed" and not seen
+    if shows_changes:
         yield from _change_lines(view)
         yield from _drift_lines(view)
+    for sentence in view.waits:
+        yield _message_line(Span("Waits: ", "head"), sentence)
     if row.reason:
         yield from _reason_lines(row, row.reason)
     if row.drift_reason:
@@ -92,6 +105,8 @@ def row_lines(row: Row, *, seen: bool = False) -> Iterator[Line]:
         yield _message_line(Span("Note: ", "head"), note)
     if is_deployable(row) and not seen:
         yield make_line(Span("Hash: ", "head"), row.hash or "", depth=1, copyable=True)
+    if hint and shows_changes and hides_values(row):
+        yield make_line(hint, depth=1)
 
 
 def late_note_lines(notes: Mapping[str, str]) -> Iterator[Line]:
@@ -150,6 +165,8 @@ def _heading_line(view: RowView) -> Line:
     for index, count in enumerate(view.counts):
         spans.append(Span(", " if index else "  "))
         spans.append(Span(count.text, "delete" if count.destructive else "plain"))
+    if view.rule_labels:
+        spans.append(Span(f"  [{', '.join(view.rule_labels)}]", "head"))
     if destination := view.row.destination:
         spans.append(Span(f"  in {destination.kind} {make_visible(destination.name)}"))
     spans.append(Span(f"  ({format_duration(view.row.seconds)})"))
@@ -158,25 +175,36 @@ def _heading_line(view: RowView) -> Line:
 
 def _change_lines(view: RowView) -> Iterator[Line]:
     yield from _object_lines((*view.destructive, *view.others), view.row.changes)
+    for group in view.groups:
+        yield _shared_update_line(group.summary)
+        yield from _field_lines(group.fields, _FIELD_DEPTH)
+        names = ", ".join(_display_name(obj.change) for obj in group.objects)
+        yield make_line(f"in {names}", depth=_FIELD_DEPTH, hang=_OBJECT_COLUMN + len("in "))
     if view.relabelled:
-        summary = view.relabelled.summary
-        yield make_line(Span("~   ", "update"), "update  ", summary, depth=1, hang=_OBJECT_COLUMN)
+        yield _shared_update_line(view.relabelled.summary)
         for value in view.relabelled.values:
             yield make_line(value, depth=_FIELD_DEPTH)
 
 
+def _shared_update_line(summary: str) -> Line:
+    return make_line(Span("~   ", "update"), "update  ", summary, depth=1, hang=_OBJECT_COLUMN)
+
+
 def _drift_lines(view: RowView) -> Iterator[Line]:
     if view.row.drift:
-        yield make_line(Span("Changed outside the code:", "head"), depth=1)
+        yield make_line(Span(view.drift_heading, "head"), depth=1)
         yield from _object_lines(view.drift, view.row.drift)
 
 
 def _object_lines(objects: Iterable[ObjectView], all_changes: Iterable[Change]) -> Iterator[Line]:
-    """Yield objects and their fields. A name that is ambiguous is followed by the address."""
+    """Yield objects and their fields. The address follows a name that is ambiguous.
+
+    A URN is too long for every line, so it otherwise follows only what is deleted or replaced.
+    """
     name_counts = Counter(map(_display_name, all_changes))
     for obj in objects:
         name = _display_name(obj.change)
-        if name_counts[name] > 1:
+        if name_counts[name] > 1 or (obj.destructive and obj.change.address.startswith("urn:")):
             name += f"  ({make_visible(obj.change.address)})"
 
         sign, style = _OP_SIGNS[obj.change.op]
@@ -189,26 +217,58 @@ def _object_lines(objects: Iterable[ObjectView], all_changes: Iterable[Change]) 
             depth=1,
             hang=_OBJECT_COLUMN,
         )
-        if not obj.is_gone:
+        if not obj.is_gone or obj.change.value_lines:
             yield from _field_lines(obj.fields, _FIELD_DEPTH)
 
 
 def _display_name(change: Change) -> str:
+    # An address such as `module.vpc.aws_vpc.this` says the same as type and name, and can be pasted.
+    if _is_name_with_type(change):
+        return make_visible(change.address)
     return make_visible(f"{change.type} {change.name}".strip() or change.address)
+
+
+def _is_name_with_type(change: Change) -> bool:
+    type_step = f"{change.type}."
+    start = common_prefix_length(change.address, change.name)
+    # The name may begin like the type, so the type can start before the two differ.
+    index = change.address.rfind(type_step, 0, start + len(type_step))
+    return index >= 0 and change.address == change.name[:index] + type_step + change.name[index:]
 
 
 def _field_lines(fields: Iterable[FieldLine], depth: int) -> Iterator[Line]:
     for field in fields:
         prefix = field.sign or field.word
-        yield make_line(
+        separator = ": " if field.name else ""
+        line = make_line(
             Span(f"{prefix} " if prefix else "", _SIGN_STYLES.get(field.sign, "plain")),
             Span(make_visible(field.name), "head" if field.is_owner else "plain"),
             field.owner_details,
-            "" if field.value is None else f": {field.value}",
+            "" if field.value is None else separator + field.value,
             *map(_remark_span, field.remarks),
             depth=depth,
         )
+        block_depth = depth
+        if line.text:
+            yield line
+            block_depth += 1
+        elif field.block and field.block[0].sign == " ":
+            # The content of a new object has no signs, and is aligned with the object's name.
+            block_depth -= 1
+        yield from (_block_line(block_line, block_depth) for block_line in field.block)
         yield from _field_lines(field.below, depth + 1)
+
+
+def _block_line(line: BlockLine, depth: int) -> Line:
+    indent = len(line.text[1:]) - len(line.text[1:].lstrip()) + 1
+    return make_line(
+        Span(f"{line.sign} ", _SIGN_STYLES.get(line.sign, "plain")),
+        line.start,
+        Span(line.difference, "marked"),
+        line.end,
+        depth=depth,
+        hang=len(INDENT) * (depth + 1) + indent,
+    )
 
 
 def _remark_span(remark: Remark) -> Span:

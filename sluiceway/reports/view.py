@@ -4,20 +4,22 @@ All formats and the dashboard render the same :class:`RowView`, so they can't di
 a view are untrusted, and each format has to escape them.
 
 The dashboard compares a ticked row with a fresh one, line by line. Rewording a count or a verb
-therefore invalidates the ticks on rows that an earlier version wrote.
+therefore invalidates the ticks on rows that an earlier version wrote, unless ``legacy`` keeps it.
 """
 
+import re
 import shlex
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
-from sluiceway.model.changes import Change, Holder
+from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.order import sort_by_code_unit, sorted_unique
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
-from sluiceway.model.rows import Row, count_changes
+from sluiceway.model.rows import AwaitedOutput, Row, count_changes
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_count, make_visible
 from sluiceway.reports.field_lines import (
@@ -39,6 +41,13 @@ DRIFT_CHECK_FAILED = "Drift was not checked"
 
 _OP_ORDER = (*DESTRUCTIVE, "create", "update", "none")
 _STATE_LABELS = {"drift": "drifted", "in-sync": "in sync", "preview-failed": "preview failed"}
+_BLOCKER_LABELS = {"hold": "held", "protect": "protected", "destroy": "can't be destroyed"}
+
+# Objects whose lines are equal share them if there are this many. Fewer are easier to read apart,
+# unless they only get the same tags or labels.
+_MIN_GROUP_SIZE = 8
+_MIN_TAGGED_GROUP_SIZE = 3
+_TAG_PATH = re.compile(r"(?:metadata\.)?\w*(?:tags|labels|annotations)", re.IGNORECASE)
 
 # Only an object's own labels are harmless. Changing one in a pod template restarts the pods, and
 # changing one in a selector selects other pods.
@@ -51,11 +60,14 @@ _VERSION_LABELS = frozenset(
 class RowView:
     """The content of a row, arranged for display.
 
-    Each change is in exactly one of ``destructive``, ``others`` and ``relabelled``. Objects are
-    sorted by op, starting with deletes and replaces, and then by address.
+    Each change is in exactly one of ``destructive``, ``others``, ``groups`` and ``relabelled``.
+    Objects are sorted by op, starting with deletes and replaces, and then by address.
+
+    With ``legacy``, the lines are those of the versions that had no groups, didn't put the cause of
+    a replace first, and listed computed attributes.
     """
 
-    def __init__(self, row: Row) -> None:
+    def __init__(self, row: Row, *, legacy: bool = False) -> None:
         self.row = row
         self.state = row.shown_state
         self.state_label = describe_state(self.state)
@@ -69,13 +81,38 @@ class RowView:
             self.counts.append(Count(self.drift_summary))
 
         changes = _sort_for_display(_drop_owners_shown_in_drift(row))
-        objects = [ObjectView(change) for change in changes]
+        objects = [ObjectView(change, legacy=legacy) for change in changes]
         self.relabelled, objects = _split_off_relabelled(objects)
+        self.groups, objects = ([], objects) if legacy else _split_off_groups(objects)
         self.destructive = [obj for obj in objects if obj.destructive]
         self.others = [obj for obj in objects if not obj.destructive]
         self.drift = [
             ObjectView(change, is_drift=True) for change in _sort_for_display(row.drift or ())
         ]
+
+    @property
+    def rule_labels(self) -> list[str]:
+        """What the stack's rules make of this row, in a few words each."""
+        row = self.row
+        labels = []
+        if row.destroys and row.changes:
+            labels.append("destroys the stack")
+        if row.blocked_by:
+            labels.append(_BLOCKER_LABELS[row.blocked_by])
+        if row.auto_deploy:
+            labels.append("allowed by autoDeploy")
+        return labels
+
+    @property
+    def waits(self) -> list[str]:
+        """A sentence for each output that the row waits for."""
+        return list(map(_describe_wait, self.row.waits_for))
+
+    @property
+    def drift_heading(self) -> str:
+        if any(obj.change.value_lines for obj in self.drift):
+            return "Changed outside the code (now → after a repair):"
+        return "Changed outside the code:"
 
     @property
     def reasons(self) -> list[tuple[str, Reason]]:
@@ -120,6 +157,7 @@ class ObjectView:
 
     change: Change
     is_drift: bool = False
+    legacy: bool = False
 
     @property
     def destructive(self) -> bool:
@@ -153,7 +191,24 @@ class ObjectView:
     @cached_property
     def fields(self) -> list[FieldLine]:
         """The lines below the object: its changed fields and their owners."""
-        return drift_lines(self.change) if self.is_drift else change_lines(self.change)
+        if self.is_drift:
+            return drift_lines(self.change)
+        return change_lines(self.change, legacy=self.legacy)
+
+
+@dataclass(frozen=True)
+class Group:
+    """Updates that have the same lines, which are shown once."""
+
+    objects: Sequence[ObjectView]
+
+    @property
+    def summary(self) -> str:
+        return f"{len(self.objects)} objects, each in the same fields"
+
+    @property
+    def fields(self) -> list[FieldLine]:
+        return self.objects[0].fields
 
 
 @dataclass(frozen=True)
@@ -171,8 +226,10 @@ class Relabelled:
 
     @property
     def values(self) -> tuple[str, ...]:
-        """The label values that ``dashboard.showValues`` allows, without duplicates."""
-        values = (value for obj in self.objects for value in obj.change.values)
+        """The label values that may be shown, without duplicates."""
+        lines = [line for obj in self.objects for line in obj.change.value_lines]
+        values = [ShownValue(line.path, line.old, line.new) for line in lines]
+        values = values or [value for obj in self.objects for value in obj.change.values]
         return sorted_unique(f"{value.path}: {format_value(value)}" for value in values)
 
 
@@ -261,6 +318,13 @@ def _format_option(value: object) -> str:
     return str(value)
 
 
+def _describe_wait(awaited: AwaitedOutput) -> str:
+    output = f"the output {awaited.output}" if awaited.output else "an output"
+    if awaited.cause == "missing":
+        return f"For {output} of {awaited.stack}, which is not there yet. Deploy that stack first."
+    return f"For {output} of {awaited.stack}, which is about to change. Deploy that stack first."
+
+
 def _sort_for_display(changes: Iterable[Change]) -> list[Change]:
     by_address = sort_by_code_unit(changes, key=lambda change: change.address)
     return sorted(by_address, key=lambda change: _OP_ORDER.index(change.op))
@@ -294,6 +358,28 @@ def _split_off_relabelled(objects: list[ObjectView]) -> tuple[Relabelled | None,
         return None, objects
     others = [obj for obj in objects if not _changes_only_version_labels(obj.change)]
     return Relabelled(relabelled), others
+
+
+def _split_off_groups(objects: list[ObjectView]) -> tuple[list[Group], list[ObjectView]]:
+    """Group the updates that many objects have in common. Return the rest."""
+    updates = [obj for obj in objects if obj.verb == "update" and not obj.remarks]
+    # Counting the keys first saves building the lines of most objects.
+    key_counts = Counter(obj.change.changed_keys for obj in updates)
+    objects_by_lines: dict[tuple[FieldLine, ...], list[ObjectView]] = defaultdict(list)
+    for obj in updates:
+        keys = obj.change.changed_keys
+        if keys and key_counts[keys] >= _MIN_TAGGED_GROUP_SIZE:
+            objects_by_lines[tuple(obj.fields)].append(obj)
+
+    groups = []
+    for members in objects_by_lines.values():
+        change = members[0].change
+        only_tags = all(map(_TAG_PATH.match, set(change.changed_keys) - set(change.computed_keys)))
+        if len(members) >= (_MIN_TAGGED_GROUP_SIZE if only_tags else _MIN_GROUP_SIZE):
+            groups.append(Group(members))
+
+    grouped = {obj.change.address for group in groups for obj in group.objects}
+    return groups, [obj for obj in objects if obj.change.address not in grouped]
 
 
 def _changes_only_version_labels(change: Change) -> bool:

@@ -30,7 +30,7 @@ from sluiceway.runs.job import Job, Settings, unsupported_key_failure
 from sluiceway.runs.outputs import Forecast
 from sluiceway.runs.scheduling import run_when_ready
 from sluiceway.runs.settings import Resolution, Sources
-from sluiceway.runs.values import drop_sides
+from sluiceway.runs.values import replace_sides
 
 _MISSING_DEPENDENCY_DETAILS = ("namespace-missing", "kind-unknown", "needs-earlier-object")
 """Failures in which the cluster lacks something that another stack may create."""
@@ -205,11 +205,12 @@ def _preview_with_settings(
     if preview.hindrance is not None and (stack.destroy or not request.drift):
         row = replace(row, hash=None, reason=preview.hindrance)
 
+    row = replace_sides(job, stack, row, preview, settings)
     unmasked_diff = Diff(stack.id, row.changes, row.drift or ())
     row = job.mask_row(replace(row, destination=destination))
     row = _keep_secrets_out_of_hash(row, preview, unmasked_diff)
     row = _note_limits_of_approval(row, preview)
-    return PreviewResult(drop_sides(row), preview, unmasked_diff)
+    return PreviewResult(row, preview, unmasked_diff)
 
 
 def _ask_adapter(

@@ -18,6 +18,7 @@ from recorder.scenarios.model import Scenario
 from recorder.stack_snapshot import MARKER
 from recorder.versions import server_minor, versions
 from sluiceway.model.rows import Row
+from sluiceway.model.value_lines import without_values
 from sluiceway.reports.html import rows_html
 from sluiceway.reports.json import rows_document, to_json
 from sluiceway.reports.junit import rows_junit
@@ -35,7 +36,7 @@ MINORS = {it: server_minor(HOME / "scenarios", *it) for it in {(file.parent.name
 LINE = re.compile(".*")
 # CANARY in base64, at each of the three places where it can start.
 CANARY = re.compile("CANARY|Q0FOQVJZ|NBTkFSW|DQU5BUl")
-IN_SECRETS = re.compile("CANARY-(?:credentials|mail)|Q0FOQVJZ|NBTkFSW|DQU5BUl")
+IN_SECRETS = re.compile("CANARY-(?:credentials|mail|secret)|Q0FOQVJZ|NBTkFSW|DQU5BUl")
 
 
 @pytest.fixture(scope="module", params=[directory.name for directory in TOOLS])
@@ -165,9 +166,14 @@ def test_recordings_contain_nothing_volatile(played, tool: str) -> None:
 
 
 def test_no_canary_reaches_a_row_a_report_or_a_result(played) -> None:
-    for _, _, replayed in played:
+    for scenario, _, replayed in played:
+        # With --values, only the canaries of secrets must be missing.
+        forbidden = IN_SECRETS if scenario.values else CANARY
         for name, text in [*surfaces(replayed.rows), ("seen", json.dumps(replayed.results))]:
-            assert not CANARY.search(text), (replayed.recording.path, name)
+            assert not forbidden.search(text), (replayed.recording.path, name)
+        if scenario.values:
+            for name, text in surfaces([without_values(row) for row in replayed.rows]):
+                assert not CANARY.search(text), (replayed.recording.path, name)
 
 
 def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:

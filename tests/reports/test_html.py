@@ -120,7 +120,7 @@ def test_shown_values_and_paths_that_force_a_replace() -> None:
         "d", "disk", "d", "replace", ("size", "zone"), replace_keys=("zone",), values=(ShownValue("size", "1", "2"),)
     )
     page = Page(rows_html([Row("web", "kubectl", "pending", HASH, changes=(replace,))]))
-    assert page.texts("li", class_="path") == ["size: 1 → 2", "zone (forces the replace)"]
+    assert page.texts("li", class_="path") == ["zone (forces the replace)", "size: 1 → 2"]
 
 
 def test_failures_and_outcomes() -> None:

@@ -50,13 +50,13 @@ def test_deletes_come_first_in_capitals() -> None:
 def test_values_replaces_and_moves() -> None:
     assert render(Row("web", "tofu", "pending", HASH, 61, (DEPLOYMENT, MOVE, REPLACE))) == (
         "PENDING   web  1 replace, 1 update, 1 tracking change  (1 min 1 s)\n"
-        "  -/+ REPLACE disk main\n"
-        "              size\n"
+        "  -/+ REPLACE disk.main\n"
         "              zone  (forces the replace)\n"
+        "              size\n"
         "  ~   update  Deployment shop/web\n"
         "              spec.paused\n"
         "              spec.replicas: 2 → 3\n"
-        "  >   move    disk new  (was disk.old)\n"
+        "  >   move    disk.new  (was disk.old)\n"
         "  Hash: 0123456789abcdef\n"
     )
 

@@ -11,6 +11,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
+from itertools import product
 
 from sluiceway.dashboard.body.drawing import draw_all_forms
 from sluiceway.dashboard.body.formatting import BodySettings, code_span
@@ -104,8 +105,8 @@ def check_ticked_text(
 
     is_destructive = any(change.op in ("delete", "replace") for change in fresh.changes)
     # A row from before `redact` was turned on shows more than necessary, which does no harm.
-    for redact in {settings.redact, False}:
-        forms = draw_all_forms(fresh, replace(settings, redact=redact))
+    for redact, legacy in product({settings.redact, False}, (False, True)):
+        forms = draw_all_forms(fresh, replace(settings, redact=redact), legacy=legacy)
         if _matches_any(content, (forms.full, forms.summary), fresh.stack):
             return None
         if _matches_any(content, (forms.one_line, forms.minimal), fresh.stack):

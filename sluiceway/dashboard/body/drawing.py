@@ -42,10 +42,12 @@ from sluiceway.model.order import code_unit_key
 from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.text import format_count
+from sluiceway.model.value_lines import without_values
 from sluiceway.reports.markdown import (
     format_counts,
     format_destination,
     format_verb,
+    list_groups,
     list_objects,
     list_relabelled,
 )
@@ -103,8 +105,9 @@ def draw_row(
     return drawer.draw()
 
 
-def draw_all_forms(row: Row, settings: BodySettings) -> RowForms:
-    return _RowDrawer(row, settings).draw_all_forms()
+def draw_all_forms(row: Row, settings: BodySettings, *, legacy: bool = False) -> RowForms:
+    """With ``legacy``, draw the lines of objects and fields as earlier versions did."""
+    return _RowDrawer(row, settings, legacy=legacy).draw_all_forms()
 
 
 def draw_deploying_row(
@@ -225,9 +228,11 @@ class _RowDrawer:
         *,
         preview_url: str = "",
         failed: FailedDeploy | None = None,
+        legacy: bool = False,
     ) -> None:
         self._row = row
-        self._view = RowView(row)
+        # A redacted row counts objects by type, so it needs no groups.
+        self._view = RowView(without_values(row), legacy=legacy or settings.redact)
         self._settings = settings
         self._preview_url = preview_url
         self._failed = failed
@@ -408,6 +413,7 @@ class _RowDrawer:
     def _list_other_changes(self) -> Iterator[str]:
         view, redact = self._view, self._settings.redact
         yield from self._list_objects(view.others)
+        yield from list_groups(view.groups, code_span)
         yield from list_relabelled(view.relabelled, code_span, values=not redact)
 
         unchecked = sum(obj.change.unchecked for obj in view.others)

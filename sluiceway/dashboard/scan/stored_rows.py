@@ -201,6 +201,7 @@ class StoredRow(Stored):
     blocked_by: Blocker | None = None
     auto_deploy: bool | None = None
     changed_outputs: list[str] = []
+    target_name: str | None = None
     footprint: _StoredFootprint = Field(
         default_factory=lambda: _StoredFootprint(where="", addresses=[])
     )

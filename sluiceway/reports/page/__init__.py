@@ -12,7 +12,7 @@ from xml.etree.ElementTree import Element, tostring
 from sluiceway.model.text import make_visible
 
 # All other elements are followed by a line break, so that the HTML can be read and diffed.
-_INLINE_TAGS = frozenset({"bdi", "button", "code", "span", "strong"})
+_INLINE_TAGS = frozenset({"bdi", "button", "code", "mark", "span", "strong"})
 
 
 def render_page(title: str, *content: Element | None) -> str:

@@ -60,8 +60,8 @@ def test_a_pending_row_with_everything() -> None:
         'failed-why="The%20tool%20ended%20with%20an%20error." -->\n'
         "  - **Will be deleted:** `ConfigMap/shop/old`\n"
         "  - **Will be replaced:** `Deployment.apps/shop/api`\n"
-        "    - `spec.replicas`: `1 → 2`\n"
         "    - `spec.selector` (forces the replace)\n"
+        "    - `spec.replicas`: `1 → 2`\n"
         "  - **The last deploy failed**, 2026-11-30 13:30 CET, [run 12](https://github.example/o/r/actions/runs/12): "
         "The tool ended with an error.\n"
         "  - Note: Mind \\*this\\*\n"

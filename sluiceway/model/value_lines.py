@@ -1,0 +1,43 @@
+"""The placeholders in the lines of ``--values``, and how to take those lines off a row."""
+
+from dataclasses import replace
+from typing import Final
+
+from sluiceway.model.changes import Change
+from sluiceway.model.notes import ABOUT_VALUES, get_note_id
+from sluiceway.model.rows import Row
+
+SECRET: Final = "(secret)"  # noqa: S105 - what is shown instead of one
+HIDDEN: Final = "(hidden)"
+"""An old value that may have been a secret when it was deployed."""
+NOT_KNOWN: Final = "(known after the deploy)"
+DIGEST: Final = "(a digest)"
+DIGEST_CHANGES: Final = "(a digest changes)"
+
+FOLD_SIGN: Final = "…"
+"""Starts a line of a block that says what is left out."""
+
+OPS_WITH_VALUES: Final = ("create", "update", "replace")
+
+
+def without_values(row: Row) -> Row:
+    """Return the row as it would be without ``--values``."""
+    if not row.has_values:
+        return row
+    return replace(
+        row,
+        has_values=False,
+        changes=_without_lines(row.changes),
+        drift=None if row.drift is None else _without_lines(row.drift),
+        notes=tuple(note for note in row.notes if get_note_id(note) != ABOUT_VALUES),
+    )
+
+
+def hides_values(row: Row) -> bool:
+    """Check whether ``--values`` could show more of this row."""
+    changes = (*row.changes, *(row.drift or ()))
+    return not row.has_values and any(change.op in OPS_WITH_VALUES for change in changes)
+
+
+def _without_lines(changes: tuple[Change, ...]) -> tuple[Change, ...]:
+    return tuple(replace(change, value_lines=()) for change in changes)

@@ -1,0 +1,125 @@
+"""Lays out the lines of ``--values``: on one line or as a block, with the difference marked."""
+
+from collections.abc import Iterable, Sequence
+from itertools import groupby, pairwise
+from typing import Final, NamedTuple
+
+from sluiceway.model.changes import ValueLine, ValueRemark
+from sluiceway.model.differences import count_common_words
+from sluiceway.model.paths import ancestors, is_within
+from sluiceway.model.text import make_visible
+from sluiceway.model.value_lines import HIDDEN, NOT_KNOWN, SECRET
+
+VALUE_REMARKS: Final[dict[ValueRemark, str]] = {
+    "changes": "changes",
+    "same": "does not change",
+    "may-change": "may change",
+    "layout": "only the layout or the order of keys changes",
+    "comments": "its comments change too",
+}
+
+_MAX_INLINE_LENGTH = 64
+"""Two values that are longer together go below each other, where they can be compared."""
+_MAX_EXCERPT_LENGTH = 40
+_NOTHING = "(none)"
+
+
+class BlockLine(NamedTuple):
+    """A line of a text or a tree. Its text is already visible, and its parts join up to it."""
+
+    sign: str
+    """``+``, ``-``, a space, or ``…`` for a line that says what is left out."""
+    start: str
+    difference: str = ""
+    """The part that differs from the corresponding line of the other side."""
+    end: str = ""
+
+    @property
+    def text(self) -> str:
+        return f"{self.sign} {self.start}{self.difference}{self.end}"
+
+
+class ValueDisplay(NamedTuple):
+    """What follows the path of a field."""
+
+    value: str | None = None
+    excerpt: str = ""
+    """For two long values, only the parts that differ."""
+    block: tuple[BlockLine, ...] = ()
+
+
+def display_value(line: ValueLine, *, is_drift: bool = False) -> ValueDisplay:
+    if line.block:
+        return ValueDisplay(block=_mark_differences(line.block))
+
+    old, new = line.old, line.new
+    if is_drift and line.op in ("add", "remove"):
+        old, new = old or _NOTHING, new or _NOTHING
+    if old is None or new is None or old == new:
+        value = new or old
+        return ValueDisplay(value and make_visible(value))
+
+    has_placeholder = not {old, new}.isdisjoint((HIDDEN, SECRET, NOT_KNOWN, _NOTHING))
+    if has_placeholder or len(old) + len(new) <= _MAX_INLINE_LENGTH:
+        return ValueDisplay(f"{make_visible(old)} → {make_visible(new)}")
+
+    removed, added = block = _mark_differences((f"- {old}", f"+ {new}"))
+    longest = max(len(removed.difference), len(added.difference))
+    if not 0 < longest <= _MAX_EXCERPT_LENGTH:
+        return ValueDisplay(block=block)
+    excerpt = f"{removed.difference or _NOTHING} → {added.difference or _NOTHING}"
+    return ValueDisplay(excerpt=excerpt, block=block)
+
+
+def select_lines(lines: Sequence[ValueLine], paths: Iterable[str]) -> list[bool]:
+    """Tell for each line whether it is about one of ``paths``.
+
+    An adapter may number the items of a set differently. If a path lies in a field but matches none
+    of its lines, all lines of that field are selected.
+    """
+    wanted = PathSet(paths)
+    is_match = [wanted.touches(line.path) for line in lines]
+    matched_fields = {line.field for line, match in zip(lines, is_match, strict=True) if match}
+    return [
+        match or (line.field not in matched_fields and wanted.touches(line.field))
+        for line, match in zip(lines, is_match, strict=True)
+    ]
+
+
+class PathSet:
+    """Written field paths."""
+
+    def __init__(self, paths: Iterable[str]) -> None:
+        self._paths = set(paths) - {""}
+        self._parents = {parent for path in self._paths for parent in ancestors(path)}
+
+    def touches(self, path: str) -> bool:
+        """Check whether a path is one of these, or lies above or below one."""
+        return bool(path and self._paths) and (
+            path in self._parents or is_within(path, self._paths)
+        )
+
+
+def _mark_differences(block: Sequence[str]) -> tuple[BlockLine, ...]:
+    """Mark what differs where some removed lines are followed by as many added ones."""
+    lines = [BlockLine(text[0], make_visible(text)[2:]) for text in block]
+    runs = [list(run) for _, run in groupby(lines, key=lambda line: line.sign)]
+    for removed, added in pairwise(runs):
+        if (removed[0].sign, added[0].sign) == ("-", "+") and len(removed) == len(added):
+            for index, (old, new) in enumerate(zip(removed, added, strict=True)):
+                removed[index], added[index] = _mark_pair(old, new)
+    return tuple(line for run in runs for line in run)
+
+
+def _mark_pair(old: BlockLine, new: BlockLine) -> tuple[BlockLine, BlockLine]:
+    start, end = count_common_words(old.start, new.start)
+    has_common_part = old.start[:start].strip() or end
+    if not has_common_part or HIDDEN in old.start:
+        return old, new
+
+    def split(line: BlockLine) -> BlockLine:
+        text = line.start
+        stop = len(text) - end
+        return BlockLine(line.sign, text[:start], text[start:stop], text[stop:])
+
+    return split(old), split(new)

@@ -1,0 +1,153 @@
+"""Finds what looks like a secret or a digest inside a text that is not parsed.
+
+That covers scripts, command lines, URLs and ini or env files. Each search continues after the value
+that it has read, so all of them take linear time.
+"""
+
+import re
+from collections.abc import Iterator
+
+from sluiceway.job_log.gaps import Gap
+from sluiceway.model.value_lines import DIGEST, SECRET
+from sluiceway.values.names import can_be_secret, is_digest, is_secret_name
+
+_KEYWORD = re.compile(r"pass|pw|secret|token|key|cred|auth|checksum|hash|digest|md5|sha|etag")
+
+# Each of these ends where the value of `name` starts.
+_ASSIGNMENT = re.compile(
+    r"""
+    (?P<indent> ^[ \t]*+ (?:export[ ]|-[ ])? )?
+    (?<![\w./-]) (?P<name>[\w./-]++)
+    (?: (?P<quote>\\*+["']) \]? [ \t]*+ (?:=>|[:=]) | [ \t]*+ (?:=>|:=|=(?!=)|:(?=[ \t])) )
+    [ \t]*+
+    """,
+    re.MULTILINE | re.VERBOSE,
+)
+_OPTION = re.compile(r"""(?<![^\s"'])--?(?P<name>[\w.-]++)(?:[ \t]++|",\s*+(?="))(?!"?-)""")
+_DIRECTIVE = re.compile(r"^[ \t]*+(?P<name>[\w.-]++)[ \t]++(?=[^\s=:]\S*+[ \t\r]*+$)", re.MULTILINE)
+_NAME_AND_VALUE = re.compile(
+    r"""\b(?:name|key)[\\"']*+\s*+[:=]\s*+[\\"']*+(?P<name>[\w./-]++)"""
+    r"""[\\"',\s]*+value[\\"']*+\s*+[:=][ \t]*+""",
+    re.IGNORECASE,
+)
+
+_QUOTED_VALUE = re.compile(
+    r"""
+    "(?P<double>(?:[^"\\]|\\.)*+) | '(?P<single>(?:[^']|'')*+) | \\++"(?P<escaped>[^"\n]*+)
+    """,
+    re.DOTALL | re.VERBOSE,
+)
+_BLOCK_SCALAR = re.compile(r"[|>][-+0-9]{0,2}[ \t\r]*+(?=\n)")
+_NEXT_LINE = re.compile(r"\n(?P<indent>[ \t]*+)(?P<text>[^\n]*+)")
+_REST_OF_LINE = re.compile(r"[^\r\n]*+")
+_JSON_LITERAL = re.compile(r"[^\s,{}\[\]]*+")
+_WORD = re.compile(r"""[^\s"']*+""")
+_WORD_AFTER = {"?": re.compile(r"""[^\s"'&]*+"""), ";": re.compile(r"""[^\n"';]*+""")}
+_WORD_AFTER["&"] = _WORD_AFTER["?"]
+
+# In these, the group `secret` is hidden. Each comes with a lower-case string that it requires.
+_SECRET_FORMS = (
+    (
+        "private key",
+        r"(?s)(?P<secret>-----BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY.*?(?:-----END [A-Z0-9 ]*+-*+|\Z))",
+    ),
+    ("age-secret-key-", r"(?P<secret>AGE-SECRET-KEY-\w++)"),
+    ("$", r"(?P<secret>\$(?:2[abxy]|apr1|argon2i?d?|[156])\$[\w./$=,+]{20,}+)"),
+    ("bearer ", r"\bBearer (?![a-z]++\b)(?P<secret>[\w.~+/=-]{8,}+)"),
+    ("basic ", r"\bBasic (?![A-Z]?[a-z]++\b)(?P<secret>[\w+/=]{8,}+)"),
+    ("@tcp(", r"(?<![\w.-])[\w.-]++:(?P<secret>\S{1,256})@tcp\("),
+    (" '", r"(?i)\b(?:password|identified by) '(?P<secret>[^'\n]++)"),
+    ("</", r"(?i)<[\w:-]{0,40}(?:password|secret|token|apikey)>(?P<secret>[^<]++)"),
+)
+_SECRET_PATTERNS = [(required, re.compile(pattern)) for required, pattern in _SECRET_FORMS]
+
+# A password may contain any character, but digits before a slash are a port.
+_URL_CREDENTIALS = re.compile(
+    r"""://(?P<user>[^\s:/?#"']{0,256})(?::(?!\d++/)(?P<password>(?:(?!://)[^\s"]){0,512}))?@"""
+)
+_LONG_HEX = re.compile(r"(?<![0-9A-Za-z])(?<!sha256:)(?:[0-9a-f]{64}){1,2}(?![0-9A-Za-z])")
+
+
+def guess_gaps(text: str) -> Iterator[Gap]:
+    """Yield the parts of ``text`` to replace with ``SECRET`` or ``DIGEST``. They may overlap."""
+    lowered = text.lower()
+    if _KEYWORD.search(lowered):
+        for pattern in (_ASSIGNMENT, _OPTION, _NAME_AND_VALUE):
+            yield from _find_named_values(text, pattern)
+        # Two words on a line of their own are a setting in a file, but prose anywhere else.
+        if "\n" in text:
+            yield from _find_named_values(text, _DIRECTIVE)
+
+    for required, pattern in _SECRET_PATTERNS:
+        if required in lowered:
+            for match in pattern.finditer(text):
+                if can_be_secret(match["secret"]):
+                    yield Gap(*match.span("secret"), SECRET)
+
+    if "@" in text:
+        yield from _find_url_credentials(text)
+    for match in _LONG_HEX.finditer(text):
+        yield Gap(*match.span(), DIGEST)
+
+
+def _find_url_credentials(text: str) -> Iterator[Gap]:
+    for match in _URL_CREDENTIALS.finditer(text):
+        # Without a password, the user may be a token.
+        group = "password" if match["password"] else "user"
+        if match[group] != "git" and can_be_secret(match[group]):
+            yield Gap(match.start("user"), match.end() - len("@"), SECRET)
+            # The password is also a secret by itself, wherever else it appears.
+            yield Gap(*match.span(group), SECRET)
+
+
+def _find_named_values(text: str, pattern: re.Pattern[str]) -> Iterator[Gap]:
+    position = 0
+    while match := pattern.search(text, position):
+        position = match.end()
+        name = match["name"]
+        if is_secret_name(name):
+            start, position = _find_value(text, match)
+            value = text[start:position].rstrip()
+            is_json_literal = start == match.end() and match.groupdict().get("quote")
+            if can_be_secret(value) and not (is_json_literal and _is_number(value)):
+                yield Gap(start, start + len(value), SECRET)
+        elif _KEYWORD.search(name.lower()):
+            # The limit keeps this linear, as the search goes on inside the value.
+            word = _WORD.match(text[position : position + 256].lstrip("\\\"'"))
+            if word and is_digest(name, word[0]):
+                start = text.index(word[0], position)
+                yield Gap(start, start + len(word[0]), DIGEST)
+
+
+def _find_value(text: str, name_match: re.Match[str]) -> tuple[int, int]:
+    """Return where the value after a name starts and ends, without its quotes."""
+    start = name_match.end()
+    if quoted := _QUOTED_VALUE.match(text, start):
+        return quoted.span(quoted.lastgroup or 0)
+
+    groups = name_match.groupdict()
+    indent = groups.get("indent")
+    if header := _BLOCK_SCALAR.match(text, start):
+        return header.end(), _find_end_of_block(text, header.end(), len(indent or ""))
+
+    if indent is not None or name_match.re is _NAME_AND_VALUE:
+        pattern = _REST_OF_LINE
+    elif groups.get("quote"):
+        pattern = _JSON_LITERAL
+    else:
+        name_start = name_match.start("name")
+        pattern = _WORD_AFTER.get(text[name_start - 1 : name_start], _WORD)
+    value = pattern.match(text, start)
+    return value.span() if value else (start, start)
+
+
+def _find_end_of_block(text: str, position: int, indent: int) -> int:
+    while line := _NEXT_LINE.match(text, position):
+        if line["text"].strip() and len(line["indent"]) <= indent:
+            break
+        position = line.end()
+    return position
+
+
+def _is_number(text: str) -> bool:
+    return text.replace(".", "", 1).isdigit()
