@@ -104,14 +104,16 @@ def keys(model: str, prefix: str = "") -> str:
 
 
 def _type(key: dict[str, Any]) -> str:
-    if "oneOf" in key:
-        return " or ".join(dict.fromkeys(_type(form) for form in key["oneOf"]))
+    if forms := key.get("oneOf") or key.get("anyOf"):
+        return " or ".join(dict.fromkeys(_type(form) for form in forms))
+    if "const" in key:
+        return f"`{key['const']}`"
     if "enum" in key:
         return ", ".join(f"`{word}`" for word in key["enum"])
     if "minimum" in key:
         return f"{key['minimum']} to {key['maximum']}"
     if key.get("type") == "array":
-        return "list" if {"$ref", "oneOf"} & key["items"].keys() else f"list of {_type(key['items'])}s"
+        return "list" if {"$ref", "oneOf", "if"} & key["items"].keys() else f"list of {_type(key['items'])}s"
     return {"string": "string", "boolean": "boolean"}.get(key.get("type", ""), "mapping")
 
 

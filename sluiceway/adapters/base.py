@@ -40,6 +40,7 @@ __all__ = [
     "Proposal",
     "Proposes",
     "ReadsElsewhere",
+    "RecognisesDirectories",
     "SetsUpJobs",
     "Sighting",
     "SuggestsValues",
@@ -383,6 +384,17 @@ class ChecksPath(Protocol):
 
         The caller has checked that no symlink on the path is broken or leaves the repo.
         """
+
+
+@runtime_checkable
+class RecognisesDirectories(Protocol):
+    """An adapter that says which of the directories that a path glob matches are stacks.
+
+    Without it, a directory needs one of the ``FindsStacks.marks``, or else any file.
+    """
+
+    def is_stack_directory(self, directory: Path, options: Mapping[str, Any]) -> bool:
+        """Check whether the tool has something to deploy there. ``options`` may be invalid."""
 
 
 @runtime_checkable

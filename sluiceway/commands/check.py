@@ -78,7 +78,7 @@ def _check_stacks(args: Arguments, project: Project) -> tuple[list[Problem], lis
             if stack.id in entry_indexes:
                 key = ("stacks", entry_indexes[stack.id], *parse_key_path(finding.key))
                 destination = errors if finding.fails_preview else warnings
-                destination += reread_config().locate({key: finding.problem})
+                destination += reread_config().locate([(key, finding.problem)])
             elif finding.fails_preview:
                 # A stack without an entry gets no warnings.
                 errors.append(Problem(stack.path, 0, "", finding.problem))

@@ -1,18 +1,18 @@
-"""Checks the entries of ``stacks`` against each other: unique ids, and valid ``dependsOn`` lists.
+"""Checks the entries of ``stacks`` against each other: unique ids, and valid dependencies.
 
 The checks work on drafts, which even an invalid entry has. That way, one run reports conflicts
 together with the problems of single keys.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import islice
 from types import NoneType
 from typing import Any, NamedTuple
 
 from sluiceway.config.document import printable, suggest_name
-from sluiceway.config.keys import repo_path
-from sluiceway.config.model import make_stack_id
+from sluiceway.config.key_types import repo_path
+from sluiceway.config.model import Source, make_stack_id
 from sluiceway.model.paths import Path
 
 Conflict = tuple[Path, str]
@@ -31,6 +31,18 @@ class Location(NamedTuple):
     name: str | None
 
 
+class Dependency(NamedTuple):
+    """An item of ``dependsOn``, or the ``stack`` of a key of ``set``."""
+
+    key_path: Path
+    """Relative to the entry."""
+    id: str
+
+    @property
+    def is_output(self) -> bool:
+        return self.key_path[0] == "set"
+
+
 @dataclass(frozen=True, slots=True)
 class Draft:
     """The identity and dependencies of an entry, as far as its keys are valid."""
@@ -41,8 +53,7 @@ class Draft:
     id: str | None
     """None if it depends on an invalid key."""
     has_explicit_id: bool
-    depends_on: tuple[tuple[int, str], ...]
-    """Each string in ``dependsOn``, with its index in that list."""
+    depends_on: tuple[Dependency, ...]
 
     @property
     def key_path(self) -> Path:
@@ -52,21 +63,36 @@ class Draft:
 def make_drafts(entries: list[Any], invalid_paths: set[Path]) -> list[Draft]:
     """Return a draft of each entry that is a mapping."""
     return [
-        _make_draft(index, entry, invalid_paths)
+        make_draft(index, entry, invalid_paths)
         for index, entry in enumerate(entries)
         if isinstance(entry, dict)
     ]
 
 
-def check_unique(drafts: list[Draft], find_line: Callable[[Path], int]) -> Iterator[Conflict]:
+def check_unique(
+    drafts: list[Draft], sources: Sequence[Source], find_line: Callable[[Path], int]
+) -> Iterator[Conflict]:
     """Yield a conflict for each entry that has the location or the id of an earlier entry."""
 
     def describe(draft: Draft) -> str:
-        return f"`stacks[{draft.index}]` (line {find_line(draft.key_path)})"
+        return f"`stacks[{sources[draft.index].index}]` (line {find_line(draft.key_path)})"
 
     first_by_location: dict[Location, Draft] = {}
     first_by_id: dict[str, Draft] = {}
     for draft in drafts:
+        twin = first_by_id.get(draft.id or "")
+        if twin and (sources[twin.index].is_expanded or sources[draft.index].is_expanded):
+            if sources[twin.index].index == sources[draft.index].index:
+                problem = "gives several of its stacks one id: use `${target}` or `${dir}` in it"
+                yield (*draft.key_path, "id"), problem
+            else:
+                problem = (
+                    f"expands to the same id as {describe(twin)}: remove one of them, or give it "
+                    "another `name`"
+                )
+                yield draft.key_path, problem
+            continue
+
         if draft.location in first_by_location:
             earlier = describe(first_by_location[draft.location])
             problem = f"has the same path and name as {earlier}: give one of them another `name`"
@@ -103,7 +129,7 @@ def check_dependencies(
     for draft in drafts:
         if draft.id:
             drafts_by_id.setdefault(draft.id, draft)
-        dependencies.update(dependency for _index, dependency in draft.depends_on)
+        dependencies.update(dependency.id for dependency in draft.depends_on)
 
     known_ids = dict.fromkeys(drafts_by_id)
     if not dependencies.issubset(known_ids):
@@ -111,8 +137,8 @@ def check_dependencies(
 
     unknown_count = 0
     for draft in drafts:
-        for index, dependency in draft.depends_on:
-            key_path = (*draft.key_path, "dependsOn", index)
+        for relative_path, dependency in draft.depends_on:
+            key_path = (*draft.key_path, *relative_path)
             if dependency == draft.id:
                 yield key_path, "the stack depends on itself: remove this dependency"
             elif dependency in known_ids and is_ignored(dependency):
@@ -125,7 +151,7 @@ def check_dependencies(
     yield from islice(_find_cycles(drafts_by_id), _MAX_CYCLES)
 
 
-def _make_draft(index: int, entry: dict[str, Any], invalid_paths: set[Path]) -> Draft:
+def make_draft(index: int, entry: dict[str, Any], invalid_paths: set[Path]) -> Draft:
     def is_valid(key: str) -> bool:
         return ("stacks", index, key) not in invalid_paths
 
@@ -138,15 +164,25 @@ def _make_draft(index: int, entry: dict[str, Any], invalid_paths: set[Path]) -> 
     elif location and is_valid("id"):
         stack_id = make_stack_id(location.path, location.name)
 
-    items = entry["dependsOn"] if isinstance(entry.get("dependsOn"), list) else []
-    depends_on = [(number, item) for number, item in enumerate(items) if isinstance(item, str)]
     return Draft(
         index=index,
         location=location,
         id=stack_id,
         has_explicit_id=has_explicit_id,
-        depends_on=tuple(depends_on),
+        depends_on=tuple(_read_dependencies(entry)),
     )
+
+
+def _read_dependencies(entry: dict[str, Any]) -> Iterator[Dependency]:
+    if isinstance(entry.get("dependsOn"), list):
+        for index, item in enumerate(entry["dependsOn"]):
+            if isinstance(item, str):
+                yield Dependency(("dependsOn", index), item)
+
+    if isinstance(entry.get("set"), dict):
+        for key, setting in entry["set"].items():
+            if isinstance(setting, dict) and isinstance(setting.get("stack"), str):
+                yield Dependency(("set", key, "stack"), setting["stack"])
 
 
 def _read_location(entry: dict[str, Any]) -> Location | None:
@@ -177,13 +213,13 @@ def _find_cycles(drafts_by_id: dict[str, Draft]) -> Iterator[Conflict]:
                 finished.add(current_id)
                 continue
 
-            index, dependency = step
+            dependency = step.id
             if dependency == current_id:
                 # A dependency on itself has its own message.
                 continue
             if dependency in trail:
-                key_path = (*drafts_by_id[current_id].key_path, "dependsOn", index)
-                yield key_path, _describe_cycle(list(trail), dependency)
+                key_path = (*drafts_by_id[current_id].key_path, *step.key_path)
+                yield key_path, _describe_cycle(list(trail), step)
             elif dependency in drafts_by_id and dependency not in finished:
                 trail[dependency] = iter(drafts_by_id[dependency].depends_on)
 
@@ -202,9 +238,11 @@ def _describe_unknown_dependency(dependency: str, candidates: list[str]) -> str:
     return f"{problem}: fix the id, or remove it"
 
 
-def _describe_cycle(trail: list[str], repeated_id: str) -> str:
+def _describe_cycle(trail: list[str], last_step: Dependency) -> str:
+    repeated_id = last_step.id
     ids = [*trail[trail.index(repeated_id) :], repeated_id]
     if len(ids) > _MAX_IDS_IN_CYCLE:
         omitted = f"({len(ids) - _MAX_IDS_IN_CYCLE} more)"
         ids = [*ids[: _MAX_IDS_IN_CYCLE - 1], omitted, repeated_id]
-    return "forms a cycle. Remove one of these dependencies: " + " → ".join(map(printable, ids))
+    problem = "reads an output in a cycle" if last_step.is_output else "forms a cycle"
+    return f"{problem}. Remove one of these dependencies: " + " → ".join(map(printable, ids))

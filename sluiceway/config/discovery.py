@@ -5,6 +5,7 @@ Only files are read. No tool is started.
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
 from sluiceway.adapters.registry import find_adapter
@@ -13,6 +14,7 @@ from sluiceway.config.found_stacks import FoundStacks, collect_found_stacks
 from sluiceway.config.model import Config, Entry
 from sluiceway.config.reading import Reading, read_config
 from sluiceway.config.search import AdapterLookup
+from sluiceway.config.setting_keys import find_rewritten_numbers
 from sluiceway.model.globs import glob_matches
 from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.path_patterns import parse_pattern
@@ -45,11 +47,12 @@ def discover(
     """
     reading = read_config(root, find)
     config = reading.config
+    find = cache(find)
     check_entry_files(reading, root, find)
 
     should_search = _should_search(reading, wanted)
     found_stacks = collect_found_stacks(reading, root, find) if should_search else FoundStacks()
-    if reading.findings or found_stacks.problems:
+    if not reading.is_valid or found_stacks.problems:
         return _deduplicate([*reading.problems, *found_stacks.problems])
 
     entries = [entry for entry in config.entries if not config.ignores(entry.stack.id)]
@@ -67,7 +70,7 @@ def discover(
         config=config,
         stacks=tuple(sort_by_code_unit(stacks, key=lambda stack: stack.id)),
         warnings=_deduplicate(warnings),
-        remarks=tuple(found_stacks.remarks),
+        remarks=(*found_stacks.remarks, *_warn_of_rewritten_numbers(reading)),
         ignored=tuple(filter(config.ignores, all_ids)),
     )
 
@@ -111,7 +114,7 @@ def _warn_of_unused_ignore_globs(reading: Reading, ids: Sequence[str]) -> tuple[
             messages["ignore", index] = f"matches no stack; did you mean `{suggestion}`?"
         else:
             messages["ignore", index] = "matches no stack: fix the glob, or remove it"
-    return reading.locate(messages)
+    return reading.locate(messages.items())
 
 
 def _matches_any(glob: str, ids: Sequence[str]) -> bool:
@@ -124,12 +127,16 @@ def _warn_of_missing_paths(
     """Warn of each missing path that its adapter accepted, because it may be a typo."""
     messages: dict[KeyPath, str] = {}
     for entry in entries:
-        if not (root / entry.stack.path).exists():
+        if not entry.stack.destroy and not (root / entry.stack.path).exists():
             messages["stacks", entry.index, "path"] = (
                 "does not exist, so the stack is empty: fix the path, or remove the entry once "
                 "its deletes are deployed"
             )
-    return reading.locate(messages)
+    return reading.locate(messages.items())
+
+
+def _warn_of_rewritten_numbers(reading: Reading) -> tuple[Problem, ...]:
+    return reading.locate(find_rewritten_numbers(reading.root)) if reading.root else ()
 
 
 def _warn_of_malformed_value_globs(reading: Reading) -> tuple[Problem, ...]:
@@ -140,4 +147,4 @@ def _warn_of_malformed_value_globs(reading: Reading) -> tuple[Problem, ...]:
             parse_pattern(glob)
         except ValueError as error:
             messages["dashboard", "showValues", index] = f"shows nothing: {error}"
-    return reading.locate(messages)
+    return reading.locate(messages.items())

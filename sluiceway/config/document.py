@@ -6,6 +6,7 @@ strings. PyYAML's own loader follows YAML 1.1.
 """
 
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
@@ -77,10 +78,22 @@ class Node:
     """The position of each key or list item."""
     size: int = 1
     """The number of nodes in this tree, with aliases expanded."""
+    variable: str = ""
+    """The name of the variable that this node is the value of, if it replaced ``${NAME}``."""
 
     @property
     def is_scalar(self) -> bool:
         return not isinstance(self.data, (dict, list))
+
+    def with_children(self, changes: Mapping[Segment, "Node | None"]) -> "Node":
+        """Return a copy of a mapping with some keys replaced or added. None removes a key."""
+        merged = {**self.children, **changes}
+        children = {key: child for key, child in merged.items() if child is not None}
+        positions = {
+            key: self.child_positions.get(key, child.position) for key, child in children.items()
+        }
+        data = {key: child.data for key, child in children.items()}
+        return Node(data, self.position, children=children, child_positions=positions)
 
 
 def parse(text: str, empty: str = _EMPTY_CONFIG) -> tuple[Node | None, list[Finding]]:

@@ -10,6 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from sluiceway.adapters.base import Adapter, ChecksNeighbours, ChecksPath, FileProblem
+from sluiceway.adapters.capabilities import TakesSettings
 from sluiceway.config.model import Entry
 from sluiceway.config.reading import PartialEntry, Reading
 from sluiceway.config.search import AdapterLookup
@@ -32,6 +33,12 @@ def check_entry_files(reading: Reading, root: Path, find: AdapterLookup) -> None
 
         adapter = find(stack.tool)
         problems = _check_stack_path(stack, root, adapter)
+        if not problems:
+            for problem in check_settings(stack, root, adapter):
+                if not problem.fails_preview:
+                    path = ("stacks", entry.index, "set", problem.key)
+                    reading.add(path, problem.problem, problem.file, problem.line)
+
         neighbours = stacks_by_path.setdefault(stack.path, [])
         if neighbours and isinstance(adapter, ChecksNeighbours):
             problems = [*problems, *adapter.check_neighbours(stack, neighbours)]
@@ -44,6 +51,13 @@ def check_entry_files(reading: Reading, root: Path, find: AdapterLookup) -> None
             reading.add(("stacks", entry.index, *key), problem.problem, problem.file, problem.line)
 
 
+def check_settings(stack: Stack, root: Path, adapter: Adapter | None) -> list[FileProblem]:
+    """Return the problems of ``set``. Those with ``fails_preview`` stop only ``check``."""
+    if stack.settings and not _is_retired(stack, root) and isinstance(adapter, TakesSettings):
+        return adapter.check_settings(stack, root)
+    return []
+
+
 def parse_key_path(key: str) -> KeyPath:
     """Split the key of a ``FileProblem``, such as ``options.valuesFiles[0]``, into its segments."""
     return tuple(int(index) if index else name for name, index in _NAME_OR_INDEX.findall(key))
@@ -53,6 +67,8 @@ def _check_env_file_and_inputs(reading: Reading, entry: Entry | PartialEntry, ro
     stack = entry.stack
     if stack.env_file and (problem := _find_link_problem(root, stack.env_file)):
         reading.add(("stacks", entry.index, "envFile"), problem)
+    if stack.target_env_file and (problem := _find_link_problem(root, stack.target_env_file)):
+        reading.add(("targets", str(stack.target), "envFile"), problem)
 
     for index, glob in enumerate(stack.inputs):
         if glob.startswith("../") and _leaves_checkout(root, glob):
@@ -75,6 +91,10 @@ def _check_stack_path(stack: Stack, root: Path, adapter: Adapter | None) -> list
     if problem := _find_path_problem(root, stack.path):
         return [FileProblem("path", problem)]
 
+    if _is_retired(stack, root):
+        # If the tool needs the code to destroy the stack, only its preview fails.
+        return []
+
     path = root / stack.path
     if path.is_dir():
         return adapter.check_files(stack, root) if adapter else []
@@ -93,6 +113,11 @@ def _check_stack_path(stack: Stack, root: Path, adapter: Adapter | None) -> list
     return [FileProblem("path", problem)]
 
 
+def _is_retired(stack: Stack, root: Path) -> bool:
+    """Check whether the stack is to be destroyed, and its files are already gone."""
+    return stack.destroy and not (root / stack.path).exists()
+
+
 def _find_path_problem(root: Path, path: str) -> str | None:
     """Return why no tool could use ``path``, or None."""
     full_path = root / path
@@ -107,11 +132,6 @@ def _find_path_problem(root: Path, path: str) -> str | None:
         # for every error.
         with suppress(FileNotFoundError, NotADirectoryError, ValueError):
             full_path.stat()
-        if "*" in path and not full_path.exists():
-            return (
-                "there is no such directory, and a path can't be a glob: write an entry for each "
-                "stack"
-            )
 
         # This raises if the directory can't be listed.
         if full_path.is_dir():

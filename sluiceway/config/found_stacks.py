@@ -60,6 +60,7 @@ def collect_found_stacks(reading: Reading, root: Path, find: AdapterLookup) -> F
                 tool=result.tool,
                 name=sighting.name,
                 drift_enabled=reading.config.drift,
+                rules=reading.config.rules,
                 origin=_choose_origin(result.id in dependencies, is_requested=is_requested),
             )
             collected.stacks.append(stack)
@@ -108,4 +109,4 @@ def _warn_of_shadowed_stack(
         f"{printable(result.sighting.file)}, so that stack gets no row: to keep both, give this "
         "entry another `name` or `id`"
     )
-    return reading.locate({("stacks", entry_index): warning})
+    return reading.locate([(("stacks", entry_index), warning)])

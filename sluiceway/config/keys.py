@@ -1,206 +1,45 @@
-"""The keys of ``sluiceway.yaml`` as pydantic models, with their rules and defaults.
+"""The keys of ``sluiceway.yaml`` as pydantic models, with their defaults.
 
 The descriptions and the docstrings of the models are for users: they go into the JSON Schema, which
-editors show, and into the docs. A ``_check`` function returns its value in normal form, or raises
-``ValueError`` with a message for the user.
+editors show, and into the docs.
 """
 
-import re
 from typing import Annotated, Any, Literal
 
-from pydantic import AfterValidator, BeforeValidator, Discriminator, Field, Tag
+from pydantic import BeforeValidator, Discriminator, Field, Tag
 
-from sluiceway.adapters.options import Line, Maybe, Minutes, Options, Text, Whole, text_of
-from sluiceway.config.document import printable
-
-REPOSITORY = r"[A-Za-z0-9._-]+(?:/[A-Za-z0-9._-]+)+"
-"""``OWNER/NAME``. Some hosts have groups between the two."""
-
-_TIME_ZONE = r"[A-Za-z0-9_+-]+(?:/[A-Za-z0-9_+-]+)*"
-_LOGIN = r"[A-Za-z0-9][A-Za-z0-9_-]{0,99}"
-_CONTROL_CHARACTER = re.compile("[\x00-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]")
-_WINDOWS_DRIVE = re.compile(r"[A-Za-z]:/")
-_UNSUPPORTED_GLOB_SYNTAX = re.compile(r"[{}\[\]]|^!")
-_ONLY_WILDCARDS = re.compile(r"""[*.\[\]"]*""")
-_ROLES = ("write", "maintain", "admin")
-_MAX_LABEL_LENGTH = 50
-"""GitHub's limit."""
-
-
-def repo_path(value: str) -> str:
-    """Check a path in the repo, and strip a leading ``./`` and a trailing ``/``."""
-    if not value:
-        raise ValueError("is empty: write `.` for the root of the repo")
-    _reject_control_characters(value)
-    if "\\" in value:
-        raise ValueError("contains a backslash: use forward slashes")
-    if value.startswith("/") or _WINDOWS_DRIVE.match(value):
-        raise ValueError("is absolute: write it relative to the root of the repo")
-
-    segments = value.split("/")
-    if ".." in segments:
-        raise ValueError("contains `..`: write it relative to the root of the repo")
-
-    normalized = "/".join(segment for segment in segments if segment not in ("", ".")) or "."
-    stripped = value.removeprefix("./").rstrip("/") or "."
-    if stripped != normalized:
-        raise ValueError(f"has redundant slashes or dots: write `{printable(normalized)}`")
-    return normalized
+from sluiceway.adapters.options import Line, Maybe, Minutes, Options, Whole
+from sluiceway.config.key_types import (
+    MAPPING_TAG,
+    STRING_TAG,
+    Environment,
+    FilePath,
+    Glob,
+    Id,
+    InputGlob,
+    Label,
+    Name,
+    Repository,
+    StackPath,
+    Tickers,
+    TimeZone,
+    Title,
+    ValueGlob,
+    choose_mapping_tag,
+)
+from sluiceway.config.rule_keys import AutoDeployKeys, Destroy, Hold, ProtectGlob, Unprotect
+from sluiceway.config.setting_keys import SettingSource
+from sluiceway.config.variables import VariableName
 
 
-def _reject_control_characters(value: str) -> None:
-    if _CONTROL_CHARACTER.search(value):
-        raise ValueError("contains a control character or a line break: remove it")
-
-
-def _check_file_path(value: str) -> str:
-    path = repo_path(value)
-    if path == "." or value.endswith("/"):
-        raise ValueError("names a directory, expected a file")
-    return path
-
-
-def _check_glob(value: str) -> str:
-    """Check a glob of stack ids or paths, in the syntax of ``sluiceway.model.globs``."""
-    if unsupported := _UNSUPPORTED_GLOB_SYNTAX.search(value):
-        raise ValueError(
-            f"contains `{unsupported.group()}`, which globs don't support: only `*`, `**` and `?` "
-            "are special"
-        )
-    glob = repo_path(value)
-    if any("**" in segment and segment != "**" for segment in glob.split("/")):
-        raise ValueError(
-            "has `**` next to other characters: use `**` alone between slashes, or `*` within a "
-            "name"
-        )
-    return glob
-
-
-def _check_input_glob(value: str) -> str:
-    """Check a glob that may start with ``../``, since the root may be below the checkout's top."""
-    glob = re.sub(r"^(?:\.\./)+", "", value)
-    parent_steps = value.removesuffix(glob)
-    if ".." in glob.split("/") or (parent_steps and glob in ("", ".")):
-        raise ValueError(
-            "may have `..` only at its start, followed by a name, as in `../../modules/**`"
-        )
-    return parent_steps + _check_glob(glob)
-
-
-def _check_value_glob(value: str) -> str:
-    """Check a glob of ``showValues``. It must name a field, so that it can't reveal everything."""
-    _reject_control_characters(value)
-    if "**" in value:
-        raise ValueError(
-            "contains `**`, which could reveal more values than you intend: use one `*` for each "
-            "name"
-        )
-    if _ONLY_WILDCARDS.fullmatch(value):
-        raise ValueError(
-            "has only wildcards, so it would show every value at that depth: name a field"
-        )
+def _check_scan_values(value: Any) -> Any:
+    if not isinstance(value, bool) and value != "internal":
+        raise ValueError("expected true, false or `internal`")
     return value
 
 
-def _check_time_zone(value: str) -> str:
-    import zoneinfo  # noqa: PLC0415 - few files set a time zone
-
-    try:
-        zoneinfo.ZoneInfo(value)
-    except (zoneinfo.ZoneInfoNotFoundError, ValueError, OSError):
-        # A machine without a time zone database can only check the form of the name.
-        if zoneinfo.available_timezones() or not re.fullmatch(_TIME_ZONE, value):
-            raise ValueError(
-                "expected the name of an IANA time zone, such as `UTC` or `Europe/Berlin`"
-            ) from None
-    return value
-
-
-def _check_role(value: str) -> str:
-    if value not in _ROLES:
-        raise ValueError("expected `write`, `maintain` or `admin`, or a list of logins")
-    return value
-
-
-def _check_login(value: str) -> str:
-    if value in _ROLES:
-        raise ValueError(f"is a role, not a login: write `tickers: {value}`, without a list")
-    if value.startswith("@"):
-        raise ValueError("starts with `@`: write the login alone")
-    if not re.fullmatch(_LOGIN, value):
-        raise ValueError("expected a GitHub login: letters, digits and `-`")
-    return value
-
-
-def _check_logins(logins: list[str]) -> list[str]:
-    if not logins:
-        raise ValueError(
-            "is an empty list: to turn deploys off, write `deploys: false` at the top of the file"
-        )
-    return logins
-
-
-def _check_label(value: str) -> str:
-    is_one_line = value.strip() and not _CONTROL_CHARACTER.search(value)
-    if not is_one_line or "," in value or len(value) > _MAX_LABEL_LENGTH:
-        raise ValueError(
-            f"expected the name of a label: one line of at most {_MAX_LABEL_LENGTH} characters, "
-            "without a comma"
-        )
-    return value
-
-
-# The pattern after a check function is for the JSON Schema, and only approximates the function.
-_NOT_ABSOLUTE = r"(?!/)"
-_NOT_NEGATED = r"(?!!)"
-_NO_PARENT_SEGMENT = r"(?!(?:.*/)?\.\.(?:/|$))"
-_NOT_BLANK = r"(?=.*\S)"
-_LINE_CHARACTER = r"[^\u0000-\u001f\u007f-\u009f]"
-_PATH = _NOT_ABSOLUTE + _NO_PARENT_SEGMENT + r"[^\\\u0000-\u001f]+"
-_GLOB = _NOT_ABSOLUTE + _NOT_NEGATED + _NO_PARENT_SEGMENT + r"[^\\{}\[\]\u0000-\u001f]+"
-
-StackPath = Annotated[str, Text(repo_path, _PATH)]
-FilePath = Annotated[str, Text(_check_file_path, _PATH)]
-Glob = Annotated[str, Text(_check_glob, _GLOB)]
-InputGlob = Annotated[str, Text(_check_input_glob, r"(?:\.\./)*" + _GLOB)]
-ValueGlob = Annotated[str, Text(_check_value_glob, r"(?!.*\*\*)(?![*.\[\]\"]*$)[^\u0000-\u001f]+")]
-Name = Annotated[str, text_of(r"[A-Za-z0-9._-]+", "letters, digits, `.`, `_` and `-`")]
-Id = Annotated[str, text_of(r"[A-Za-z0-9._/:@+-]+", "letters, digits and `. _ / : @ + -`")]
-Environment = Annotated[
-    str, text_of(_NOT_BLANK + _LINE_CHARACTER + "{1,255}", "one line of at most 255 characters")
-]
-Title = Annotated[
-    str, text_of(_NOT_BLANK + _LINE_CHARACTER + "{1,256}", "one line of at most 256 characters")
-]
-Repository = Annotated[str, text_of(REPOSITORY, "OWNER/NAME")]
-Login = Annotated[str, Text(_check_login, r"(?!(?:write|maintain|admin)$)" + _LOGIN)]
-TimeZone = Annotated[str, Text(_check_time_zone, _TIME_ZONE)]
-Label = Annotated[str, Text(_check_label, _NOT_BLANK + r"[^,\u0000-\u001f]{1,50}")]
-
-# Some keys have two forms. A tag selects the form, so that pydantic reports only its errors.
-STRING_TAG = "<text>"
-LIST_TAG = "<list>"
-MAPPING_TAG = "<mapping>"
-
-
-def _choose_tickers_tag(value: Any) -> str:
-    return LIST_TAG if isinstance(value, list) else STRING_TAG
-
-
-def _choose_ignore_tag(value: Any) -> str:
-    return MAPPING_TAG if isinstance(value, (dict, Options)) else STRING_TAG
-
-
-_Role = Annotated[
-    Literal["write", "maintain", "admin"], BeforeValidator(_check_role), Tag(STRING_TAG)
-]
-_Logins = Annotated[
-    list[Login],
-    AfterValidator(_check_logins),
-    Field(json_schema_extra={"minItems": 1}),
-    Tag(LIST_TAG),
-]
-Tickers = Annotated[_Role | _Logins, Discriminator(_choose_tickers_tag)]
+TargetNames = Annotated[list[Name], Field(json_schema_extra={"minItems": 1, "uniqueItems": True})]
+"""Only for the schema: the expansion checks this key, and removes it."""
 
 
 class StackDrift(Options):
@@ -220,9 +59,15 @@ class StackKeys(Options):
     path: StackPath = Field(
         description=(
             "The stack's directory (for kubectl also a single file), relative to the root of the "
-            "repo, with forward slashes; `.` is the root."
+            "repo, with forward slashes; `.` is the root. With `*` or `**`, the entry is one stack "
+            "for each directory that matches and has files for the tool."
         ),
-        examples=["apps/web", "."],
+        examples=["apps/web", ".", "charts/*"],
+    )
+    targets: Maybe[TargetNames] = Field(
+        default=None,
+        description="Makes the entry one stack for each of these targets, named after it.",
+        examples=[["staging", "prod"]],
     )
     name: Maybe[Name] = Field(
         default=None,
@@ -240,6 +85,15 @@ class StackKeys(Options):
         examples=["kubectl"],
     )
     options: Maybe[dict[str, Any]] = Field(default=None, description="The options of the tool.")
+    set: dict[Line, SettingSource] = Field(
+        default={},
+        description=(
+            "Values that go into the stack: Helm values, variables of a root module, Pulumi "
+            "config, or `${NAME}` in manifests. Each is a scalar, `{value: ANY}`, `{env: NAME}` or "
+            "`{stack: ID, output: NAME}`."
+        ),
+        examples=[{"replicaCount": 3, "image.tag": {"env": "IMAGE_TAG"}}],
+    )
     inputs: list[InputGlob] = Field(
         default=[],
         description=(
@@ -283,6 +137,64 @@ class StackKeys(Options):
         default=None,
         description="Overrides the top-level `tickers` for this stack.",
     )
+    protect: list[ProtectGlob] = Field(
+        default=[], description="Adds to the `protect` of the target and of the top level."
+    )
+    unprotect: Unprotect = Field(
+        default=[],
+        description=(
+            "Exact addresses that `protect` doesn't apply to. With `targets`, a list for each "
+            "target: `{staging: [ADDRESS]}`."
+        ),
+        examples=[["aws_db_instance.legacy"]],
+    )
+    hold: Maybe[Hold] = Field(default=None, description="Why this stack must not be deployed.")
+    auto_deploy: Maybe[list[AutoDeployKeys]] = Field(
+        default=None,
+        description="Replaces the inherited `autoDeploy` for this stack. `[]` turns it off.",
+    )
+    destroy: Destroy = Field(
+        default=False,
+        description=(
+            "Retires the stack: its row deletes all that it deployed. With `targets`, a list of "
+            "the targets to retire."
+        ),
+    )
+
+
+class TargetKeys(Options):
+    """One place that entries are deployed to, with the settings that its stacks share."""
+
+    vars: dict[VariableName, Any] = Field(
+        default={},
+        description="The values of `${NAME}` in the entries that have this target.",
+        examples=[{"context": "eks-prod", "replicas": 3}],
+    )
+    preview_timeout: Maybe[Minutes] = Field(
+        default=None, description="The default `previewTimeout` of its stacks."
+    )
+    deploy_timeout: Maybe[Minutes] = Field(
+        default=None, description="The default `deployTimeout` of its stacks."
+    )
+    drift: Maybe[StackDrift] = Field(default=None, description="The default `drift` of its stacks.")
+    env_file: Maybe[FilePath] = Field(
+        default=None, description="An env file that is read before each stack's own."
+    )
+    environment: Maybe[Environment] = Field(
+        default=None, description="The `environment` of its stacks. An entry can't override it."
+    )
+    tickers: Maybe[Tickers] = Field(
+        default=None, description="The `tickers` of its stacks. An entry can't override them."
+    )
+    protect: list[ProtectGlob] = Field(
+        default=[], description="Adds to the top-level `protect` for its stacks."
+    )
+    hold: Maybe[Hold] = Field(
+        default=None, description="Why its stacks must not be deployed. An entry can't override it."
+    )
+    auto_deploy: Maybe[list[AutoDeployKeys]] = Field(
+        default=None, description="Replaces the top-level `autoDeploy` for its stacks."
+    )
 
 
 class IgnoredKeys(Options):
@@ -294,7 +206,7 @@ class IgnoredKeys(Options):
 
 IgnoreItem = Annotated[
     Annotated[Glob, Tag(STRING_TAG)] | Annotated[IgnoredKeys, Tag(MAPPING_TAG)],
-    Discriminator(_choose_ignore_tag),
+    Discriminator(choose_mapping_tag),
 ]
 
 
@@ -323,6 +235,13 @@ class ScanKeys(Options):
         description=(
             "Print the tool's own diff of each pending stack to the job log. It contains values "
             "in clear text."
+        ),
+    )
+    values: Annotated[bool | Literal["internal"], BeforeValidator(_check_scan_values)] = Field(
+        default=False,
+        description=(
+            "Show the rows with their values in the run's summary, if the repo is private. "
+            "`internal` allows that in an internal repo too."
         ),
     )
 
@@ -357,6 +276,10 @@ class DashboardKeys(Options):
         examples=["Europe/Berlin"],
     )
     in_sync_section: bool = Field(default=True, description="List the stacks that are in sync.")
+    notify: bool = Field(
+        default=False,
+        description="Comment on the dashboard issue when there is new drift or a new failure.",
+    )
 
 
 class FileKeys(Options):
@@ -379,6 +302,10 @@ class FileKeys(Options):
         ),
         examples=[["octo-org/old-shop"]],
     )
+    targets: dict[Name, TargetKeys] = Field(
+        default={},
+        description="The places that entries are deployed to, such as clusters or environments.",
+    )
     stacks: list[StackKeys] = Field(
         default=[], description="The stacks of this repo, and settings of those that are found."
     )
@@ -394,6 +321,19 @@ class FileKeys(Options):
         description=(
             "Who may deploy from the dashboard: everyone with that role in the repo, or a list "
             "of logins. Write access is always required."
+        ),
+    )
+    protect: list[ProtectGlob] = Field(
+        default=[],
+        description="Globs of the types and addresses that no deploy may delete or replace.",
+        examples=[["aws_db_instance", "PersistentVolumeClaim"]],
+    )
+    hold: Maybe[Hold] = Field(default=None, description="Why no stack may be deployed.")
+    auto_deploy: Maybe[list[AutoDeployKeys]] = Field(
+        default=None,
+        description=(
+            "The changes that need no approval. It doesn't apply to a stack that has no entry, or "
+            "whose entry or target has `tickers`."
         ),
     )
     scan: ScanKeys = Field(default=ScanKeys(), description="Settings of scans.")

@@ -4,7 +4,7 @@ Validation goes on after a problem, so that one run reports as many problems as 
 with an invalid key is still compared with the other entries, and its files are still checked.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
@@ -12,6 +12,7 @@ from typing import Any, TypeVar
 
 from pydantic import BaseModel, ValidationError
 
+from sluiceway.adapters.capabilities import Destroys, GivesOutputs, TakesSettings
 from sluiceway.adapters.registry import ALWAYS_SEARCHED_TOOLS, find_adapter, known_tools
 from sluiceway.config.conflicts import Draft, check_dependencies, check_unique, make_drafts
 from sluiceway.config.document import (
@@ -25,10 +26,13 @@ from sluiceway.config.document import (
     suggest_name,
     to_problems,
 )
-from sluiceway.config.file import CONFIG_NAMES, read_source
+from sluiceway.config.expansion import Expansion, expand
+from sluiceway.config.file import CONFIG_NAMES, decode, read_source
 from sluiceway.config.keys import FileKeys, StackKeys
 from sluiceway.config.model import Config, Entry, build_config, build_entry
+from sluiceway.config.path_globs import DirectoryMatcher
 from sluiceway.config.search import AdapterLookup, Search
+from sluiceway.config.setting_keys import find_unusable_literals
 from sluiceway.config.validation_errors import explain_validation_error, list_keys
 from sluiceway.model.paths import Path as KeyPath
 from sluiceway.model.stacks import Problem, Stack
@@ -58,6 +62,8 @@ class Reading:
     search: Search
     findings: list[Finding] = field(default_factory=list)
     root: Node | None = None
+    """The document with targets and path globs expanded. All key paths refer to it."""
+    expansion: Expansion | None = None
     partial_entries: list[PartialEntry] = field(default_factory=list)
 
     @property
@@ -70,16 +76,21 @@ class Reading:
 
     @property
     def problems(self) -> tuple[Problem, ...]:
-        return to_problems(self.findings, self.file)
+        expansion_findings = self.expansion.findings if self.expansion else []
+        return to_problems([*expansion_findings, *self._as_written(self.findings)], self.file)
+
+    @property
+    def is_valid(self) -> bool:
+        return not self.findings and not (self.expansion and self.expansion.findings)
 
     def add(self, path: KeyPath, problem: str, file: str | None = None, line: int = 0) -> None:
         """Add a finding for a key. Pass ``file`` and ``line`` if the problem is in another file."""
         self.findings.append(Finding(self.position(path), path, problem, file, line))
 
-    def locate(self, messages: Mapping[KeyPath, str]) -> tuple[Problem, ...]:
+    def locate(self, messages: Iterable[tuple[KeyPath, str]]) -> tuple[Problem, ...]:
         """Return each message as a problem at the line of its key, without adding a finding."""
-        findings = [Finding(self.position(path), path, text) for path, text in messages.items()]
-        return to_problems(findings, self.file)
+        findings = [Finding(self.position(path), path, text) for path, text in messages]
+        return to_problems(self._as_written(findings), self.file)
 
     def position(self, path: KeyPath) -> Position:
         return find_position(self.root, path) if self.root else WHOLE_FILE
@@ -91,6 +102,9 @@ class Reading:
             for finding in self.findings
             for length in range(len(finding.path) + 1)
         }
+
+    def _as_written(self, findings: list[Finding]) -> list[Finding]:
+        return self.expansion.as_written(findings) if self.expansion else findings
 
 
 def read_config(root: Path, find: AdapterLookup = find_adapter) -> Reading:
@@ -116,8 +130,38 @@ def read_config(root: Path, find: AdapterLookup = find_adapter) -> Reading:
         return reading
 
     reading.search = Search(root, (*ALWAYS_SEARCHED_TOOLS, *_list_named_tools(document)), find)
-    _validate(reading, document, cache(find))
+    find = cache(find)
+    expansion = expand(document, DirectoryMatcher(root, reading.search, find))
+    reading.root = expansion.document
+    reading.expansion = expansion
+    reading.findings = expansion.adopt(findings)
+    _validate(reading, expansion, find)
     return reading
+
+
+def read_other_version(name: str, content: bytes, root: Path) -> Config | None:
+    """Read the config file of another commit, or return None if it is invalid.
+
+    That commit's files are not at hand. So path globs are matched in ``root``, where they may match
+    nothing, and the options of the entries are not validated.
+    """
+    text = decode(content)
+    document, findings = parse(text) if isinstance(text, str) else (None, [])
+    if document is None or findings or not isinstance(document.data, dict):
+        return None
+
+    search = Search(root, (*ALWAYS_SEARCHED_TOOLS, *_list_named_tools(document)), find_adapter)
+    matcher = DirectoryMatcher(root, search, cache(find_adapter))
+    expansion = expand(document, matcher, requires_matches=False)
+    keys = _validate_quietly(FileKeys, expansion.document.data)
+    if keys is None or expansion.findings:
+        return None
+
+    entries = [
+        build_entry(index, entry, keys, expansion.sources[index])
+        for index, entry in enumerate(keys.stacks)
+    ]
+    return replace(build_config(name, keys), entries=tuple(entries))
 
 
 def _list_named_tools(document: Node) -> list[str]:
@@ -128,8 +172,9 @@ def _list_named_tools(document: Node) -> list[str]:
     ]
 
 
-def _validate(reading: Reading, document: Node, find: AdapterLookup) -> None:
+def _validate(reading: Reading, expansion: Expansion, find: AdapterLookup) -> None:
     """Add the document's problems to ``reading``, and fill its config with the valid parts."""
+    document = expansion.document
     # Validate each key by itself.
     file_keys = _validate_or_report(reading, document, FileKeys, document.data, ())
     raw_entries = _as_list(document.data.get("stacks"))
@@ -137,6 +182,8 @@ def _validate(reading: Reading, document: Node, find: AdapterLookup) -> None:
         _validate_options(reading, document, ("stacks", index), raw_entry, find)
         for index, raw_entry in enumerate(raw_entries)
     ]
+    for path, problem in find_unusable_literals(document):
+        reading.add(path, problem)
     invalid_paths = reading.invalid_paths()
     top_level_keys = file_keys or _salvage_ignore(document, invalid_paths)
     reading.config = build_config(reading.file, top_level_keys)
@@ -146,7 +193,8 @@ def _validate(reading: Reading, document: Node, find: AdapterLookup) -> None:
     tools = {
         draft.index: _resolve_tool(reading, raw_entries[draft.index], draft) for draft in drafts
     }
-    _check_conflicts(reading, drafts, tools, entry_count=len(raw_entries))
+    _check_conflicts(reading, expansion, drafts, tools)
+    _check_capabilities(reading, raw_entries, drafts, tools, find)
 
     # Keep the valid keys of invalid entries, unless the entry as a whole was rejected.
     invalid_paths = reading.invalid_paths()
@@ -164,7 +212,8 @@ def _validate(reading: Reading, document: Node, find: AdapterLookup) -> None:
             continue
         keys = file_keys.stacks[index] if file_keys else _validate_quietly(StackKeys, raw_entry)
         if keys is not None:
-            entries.append(build_entry(index, keys, tools[index], options[index], top_level_keys))
+            keys = keys.model_copy(update={"tool": tools[index], "options": options[index]})
+            entries.append(build_entry(index, keys, top_level_keys, expansion.sources[index]))
     reading.config = replace(reading.config, entries=tuple(entries))
 
 
@@ -267,7 +316,7 @@ def _describe_unknown_name(name: str | None, found_names: list[str]) -> str:
 
 
 def _check_conflicts(
-    reading: Reading, drafts: list[Draft], tools: Mapping[int, str], entry_count: int
+    reading: Reading, expansion: Expansion, drafts: list[Draft], tools: Mapping[int, str]
 ) -> None:
     declared = {(tools[draft.index], draft.location) for draft in drafts}
 
@@ -279,13 +328,50 @@ def _check_conflicts(
             and (result.tool, (result.path, result.sighting.name)) not in declared
         ]
 
-    all_ids_known = len(drafts) == entry_count and all(draft.id for draft in drafts)
-    conflicts = list(check_unique(drafts, lambda path: reading.position(path).line))
+    is_complete = not expansion.findings and len(drafts) == len(expansion.sources)
+    all_ids_known = is_complete and all(draft.id for draft in drafts)
+    conflicts = list(
+        check_unique(drafts, expansion.sources, lambda path: reading.position(path).line)
+    )
     conflicts += check_dependencies(
         drafts, reading.config.ignores, list_found_ids, all_ids_known=all_ids_known
     )
     for path, problem in conflicts:
         reading.add(path, problem)
+
+
+def _check_capabilities(
+    reading: Reading,
+    raw_entries: list[Any],
+    drafts: list[Draft],
+    tools: Mapping[int, str],
+    find: AdapterLookup,
+) -> None:
+    """Refuse ``set``, ``destroy`` and outputs for the tools whose adapters would ignore them."""
+
+    @cache
+    def lacks(tool: str, protocol: type) -> bool:
+        adapter = find(tool) if tool else None
+        return adapter is not None and not isinstance(adapter, protocol)
+
+    tools_by_id = {draft.id: tools[draft.index] for draft in drafts}
+    for draft in drafts:
+        tool = tools[draft.index]
+        for key, protocol in (("set", TakesSettings), ("destroy", Destroys)):
+            if raw_entries[draft.index].get(key) and lacks(tool, protocol):
+                problem = f"is not supported for {printable(tool)} stacks: remove it"
+                reading.add((*draft.key_path, key), problem)
+
+        for dependency in draft.depends_on:
+            if not dependency.is_output:
+                continue
+            source_tool = tools_by_id.get(dependency.id) or reading.search.find_tool(dependency.id)
+            if lacks(source_tool, GivesOutputs):
+                problem = (
+                    f"`{printable(dependency.id)}` is a {printable(source_tool)} stack, which has "
+                    "no outputs: name a root module or a Pulumi stack"
+                )
+                reading.add((*draft.key_path, *dependency.key_path), problem)
 
 
 def _salvage_ignore(document: Node, invalid_paths: set[KeyPath]) -> FileKeys:

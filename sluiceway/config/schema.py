@@ -8,8 +8,14 @@ from pydantic_core import core_schema
 
 from sluiceway.adapters.registry import find_adapter, known_tools
 from sluiceway.config.keys import FileKeys
+from sluiceway.config.variables import NAME
 
 _DIALECT = "https://json-schema.org/draft/2020-12/schema"
+_REFERENCE_PREFIX = "#/$defs/"
+_TEMPLATE_SUFFIX = "WithVariables"
+_ANNOTATIONS = ("title", "description", "default", "examples")
+_CONDITIONS = ("if", "then", "else", "allOf")
+_NEVER_VARIABLES = ("targets", "destroy")
 
 
 def json_schema() -> dict[str, Any]:
@@ -28,7 +34,7 @@ def json_schema() -> dict[str, Any]:
     definitions = generated["$defs"]
     file_schema = definitions.pop("FileKeys")
     del file_schema["title"]
-    _tie_options_to_tool(definitions, option_models)
+    file_schema["properties"]["stacks"]["items"] = _build_entry_schema(definitions, option_models)
     return {"$schema": _DIALECT, "title": "sluiceway.yaml", **file_schema, "$defs": definitions}
 
 
@@ -41,10 +47,10 @@ class _WithoutNullDefaults(GenerateJsonSchema):
         return super().default_schema(schema)
 
 
-def _tie_options_to_tool(
+def _build_entry_schema(
     definitions: dict[str, Any], option_models: dict[str, type[BaseModel]]
-) -> None:
-    """Allow only known tools in an entry, and validate its ``options`` by its tool's schema."""
+) -> dict[str, Any]:
+    """Return the schema of an item of ``stacks``. Only one that is expanded may use variables."""
     entry = definitions["StackKeys"]
     entry["properties"]["tool"]["enum"] = list(option_models)
     # Each tool's own schema decides which options are allowed.
@@ -54,12 +60,62 @@ def _tie_options_to_tool(
     entry["anyOf"] = [
         {"required": ["tool"]},
         {"required": ["name"], "not": {"required": ["options"]}},
+        {"required": ["targets"], "not": {"required": ["options"]}},
     ]
 
+    entry_reference = {"$ref": f"{_REFERENCE_PREFIX}StackKeys"}
+    template_reference = _allow_variables_within(entry_reference, definitions)
+    template = definitions[f"StackKeys{_TEMPLATE_SUFFIX}"]
+    for key in _NEVER_VARIABLES:
+        template["properties"][key] = entry["properties"][key]
+
     entry["allOf"] = []
+    template["allOf"] = []
     for tool, model in option_models.items():
         condition = {"properties": {"tool": {"const": tool}}, "required": ["tool"]}
-        rule: dict[str, Any] = {"properties": {"options": {"$ref": f"#/$defs/{model.__name__}"}}}
+        reference = {"$ref": _REFERENCE_PREFIX + model.__name__}
+        rule: dict[str, Any] = {"properties": {"options": reference}}
         if definitions[model.__name__].get("required"):
             rule["required"] = ["options"]
+        template_rule = _allow_variables_within(rule, definitions)
         entry["allOf"].append({"if": condition, "then": rule})
+        template["allOf"].append({"if": condition, "then": template_rule})
+
+    has_path_glob = {"properties": {"path": {"pattern": r"\*"}}, "required": ["path"]}
+    is_expanded = {"anyOf": [{"required": ["targets"]}, has_path_glob]}
+    return {"if": is_expanded, "then": template_reference, "else": entry_reference}
+
+
+def _allow_variables_within(schema: dict[str, Any], definitions: dict[str, Any]) -> dict[str, Any]:
+    """Copy ``schema`` and the definitions that it uses, with variables allowed in their values."""
+    # A condition on one key can't be decided if that key is a variable.
+    copy = {key: value for key, value in schema.items() if key not in _CONDITIONS}
+    if "$ref" in schema:
+        name = schema["$ref"].removeprefix(_REFERENCE_PREFIX)
+        copy["$ref"] += _TEMPLATE_SUFFIX
+        if name + _TEMPLATE_SUFFIX not in definitions:
+            # Reserve the name first, because a definition may refer to itself.
+            template = definitions[name + _TEMPLATE_SUFFIX] = {}
+            template.update(_allow_variables_within(definitions[name], definitions))
+
+    if "properties" in schema:
+        copy["properties"] = {
+            key: _allow_variable(value, definitions) for key, value in schema["properties"].items()
+        }
+    for keyword in ("items", "additionalProperties", "propertyNames"):
+        if isinstance(schema.get(keyword), dict):
+            copy[keyword] = _allow_variable(schema[keyword], definitions)
+    for keyword in ("anyOf", "oneOf"):
+        if keyword in schema:
+            copy[keyword] = [_allow_variables_within(part, definitions) for part in schema[keyword]]
+    return copy
+
+
+def _allow_variable(schema: dict[str, Any], definitions: dict[str, Any]) -> dict[str, Any]:
+    """Return a schema that also accepts ``${NAME}``: alone, or for a string as a part of it."""
+    rules = _allow_variables_within(schema, definitions)
+    annotations = {key: rules.pop(key) for key in _ANNOTATIONS if key in rules}
+    pattern = rf"\$\{{{NAME}\}}"
+    if schema.get("type", "string") != "string":
+        pattern = f"^{pattern}$"
+    return {**annotations, "anyOf": [rules, {"type": "string", "pattern": pattern}]}

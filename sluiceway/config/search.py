@@ -13,7 +13,7 @@ from pathlib import Path
 
 from sluiceway.adapters.base import Adapter, FindsStacks, Sighting
 from sluiceway.config.git_ignore import IgnoreRules
-from sluiceway.config.keys import repo_path
+from sluiceway.config.key_types import repo_path
 from sluiceway.model.order import sort_by_code_unit
 
 AdapterLookup = Callable[[str], Adapter | None]
@@ -21,7 +21,7 @@ AdapterLookup = Callable[[str], Adapter | None]
 
 MAX_DIRECTORIES = 200_000
 
-_SKIPPED_DIRECTORIES = frozenset({".git", ".hg", ".terraform", "node_modules", "__pycache__"})
+SKIPPED_DIRECTORIES = frozenset({".git", ".hg", ".terraform", "node_modules", "__pycache__"})
 _FOREIGN_DIRECTORY_MARKERS = frozenset({".git", "pyvenv.cfg", "CACHEDIR.TAG"})
 """A directory with one of these is another repo's checkout, a virtual environment or a cache."""
 
@@ -63,13 +63,17 @@ class Search:
             return []
 
         results: list[SearchResult] = []
-        for count, (path, names) in enumerate(_walk_directories(self._root)):
+        for count, (path, names) in enumerate(walk_directories(self._root)):
             if count >= MAX_DIRECTORIES:
                 self.reached_limit = True
                 break
             if not markers.isdisjoint(names):
                 results += self.search_directory(path)
         return sort_by_code_unit(results, key=lambda result: result.id)
+
+    def find_tool(self, stack_id: str) -> str:
+        """Return the tool of the stack that is found with this id, or an empty string."""
+        return self._tools_by_id.get(stack_id, "")
 
     def search_directory(self, path: str) -> list[SearchResult]:
         """Return the results of one directory, even of one that ``all_results`` skips."""
@@ -85,6 +89,10 @@ class Search:
             results = [_reject_directory_name(results[0])]
         self._results_by_path[path] = results
         return results
+
+    @cached_property
+    def _tools_by_id(self) -> dict[str, str]:
+        return {result.id: result.tool for result in self.all_results if result.is_stack}
 
     @cached_property
     def _finders(self) -> dict[str, FindsStacks]:
@@ -111,13 +119,19 @@ def _reject_directory_name(result: SearchResult) -> SearchResult:
     return replace(result, sighting=Sighting("", result.sighting.file, problem, harmless=True))
 
 
-def _walk_directories(root: Path) -> Iterator[tuple[str, Collection[str]]]:
-    """Yield each directory with the names in it, breadth first and without following links.
+def walk_directories(root: Path, start: str = ".") -> Iterator[tuple[str, Collection[str]]]:
+    """Yield ``start`` and each directory below it with its names, without following links.
 
     Dependencies, caches and whatever git ignores are skipped, because another checkout of the repo
     would not have the stacks in them.
     """
-    queue = deque([("", IgnoreRules())])
+    start_prefix = ""
+    start_rules = IgnoreRules()
+    for name in Path(start).parts:
+        start_rules = start_rules.with_file(root, start_prefix)
+        start_prefix += f"{name}/"
+
+    queue = deque([(start_prefix, start_rules)])
     while queue:
         prefix, rules = queue.popleft()
         try:
@@ -128,7 +142,7 @@ def _walk_directories(root: Path) -> Iterator[tuple[str, Collection[str]]]:
             ]
         except OSError:
             continue
-        if prefix and not _FOREIGN_DIRECTORY_MARKERS.isdisjoint(entries):
+        if prefix != start_prefix and not _FOREIGN_DIRECTORY_MARKERS.isdisjoint(entries):
             continue
 
         yield prefix.removesuffix("/") or ".", entries
@@ -136,5 +150,5 @@ def _walk_directories(root: Path) -> Iterator[tuple[str, Collection[str]]]:
         if subdirectories and ".gitignore" in entries:
             rules = rules.with_file(root, prefix)
         for name in sorted(subdirectories):
-            if name not in _SKIPPED_DIRECTORIES and not rules.ignores(prefix + name):
+            if name not in SKIPPED_DIRECTORIES and not rules.ignores(prefix + name):
                 queue.append((f"{prefix}{name}/", rules))

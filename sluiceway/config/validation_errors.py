@@ -4,7 +4,7 @@ The messages name keys and types. They never quote a string value, which could b
 """
 
 from collections.abc import Iterator, Mapping
-from typing import Any, get_args
+from typing import Any, get_args, get_origin
 
 from pydantic import BaseModel, ValidationError
 from pydantic.fields import FieldInfo
@@ -12,7 +12,9 @@ from pydantic_core import ErrorDetails
 
 from sluiceway.adapters.options import found as describe_type
 from sluiceway.config.document import Finding, Node, find_node, find_position, suggest_name
-from sluiceway.config.keys import LIST_TAG, MAPPING_TAG, STRING_TAG
+from sluiceway.config.key_types import LIST_TAG, MAPPING_TAG, STRING_TAG
+from sluiceway.config.keys import FileKeys, TargetKeys
+from sluiceway.config.rule_keys import SINGLE_STACK_KEYS
 from sluiceway.model.paths import Path, Segment
 
 MAX_FINDINGS = 1000
@@ -71,7 +73,7 @@ def _describe_error(
         case "missing":
             return f"is required: {_as_clause(_find_description(model, path))}"
         case "extra_forbidden":
-            return _describe_unknown_key(path[-1], _list_keys_at(model, path[:-1]))
+            return _describe_unknown_key(path[-1], _find_model(model, path[:-1]))
         case "value_error":
             return str(details["ctx"]["error"])
         case "model_type" | "dict_type":
@@ -83,7 +85,11 @@ def _describe_error(
             return _as_clause(details["msg"])
 
 
-def _describe_unknown_key(key: Segment, known_keys: list[str]) -> str:
+def _describe_unknown_key(key: Segment, parent: type[BaseModel] | None) -> str:
+    if parent in (FileKeys, TargetKeys) and key in SINGLE_STACK_KEYS:
+        return "is about one stack, and is never inherited: move it to that stack's entry"
+
+    known_keys = list_keys(parent) if parent else []
     suggestion = suggest_name(str(key), known_keys)
     ending = f"; did you mean `{suggestion}`?" if suggestion else "."
     return f"unknown key{ending} Known here: {', '.join(known_keys) or 'none'}"
@@ -104,7 +110,11 @@ def _describe_expected_mapping(value: Any, path: Path, known_keys: list[str]) ->
 
 
 def _make_type_hint(error_type: str, value: Any, node: Node | None) -> str:
-    if error_type == "string_type" and isinstance(value, (bool, int, float)):
+    is_unquoted_text = error_type == "string_type" and isinstance(value, (bool, int, float))
+    if node and node.variable:
+        advice = "write in quotes" if is_unquoted_text else "change"
+        return f": {advice} the value of `{node.variable}` on line {node.position.line}"
+    if is_unquoted_text:
         if node and 0 < len(node.source) <= _MAX_QUOTED_LENGTH:
             return f': write it in quotes, `"{node.source}"`'
         return ": write it in quotes"
@@ -130,11 +140,14 @@ def _list_keys_at(model: type[BaseModel], path: Path) -> list[str]:
 
 def _find_model(model: type[BaseModel], path: Path) -> type[BaseModel] | None:
     """Return the nested model that validates the mapping at ``path``, or None."""
-    keys = [segment for segment in path if not isinstance(segment, int)]
+    keys = (segment for segment in path if not isinstance(segment, int))
     for key in keys:
         field = _find_field(model, key)
         nested_model = next(_walk_models(field.annotation), None) if field else None
-        if nested_model is None:
+        if field is None or nested_model is None:
+            return None
+        # In a mapping of models, the next key is a name that the user chose.
+        if get_origin(field.annotation) is dict and next(keys, None) is None:
             return None
         model = nested_model
     return model

@@ -67,6 +67,8 @@ class Stack:
     """The keys of ``set``. Each stack whose outputs they read is also in ``depends_on``."""
     rules: Rules = Rules()
     destroy: bool = False
+    path_glob: str = ""
+    """The ``path`` of its entry, if that is a glob. Such an entry can't have ``unprotect``."""
 
     @property
     def env_files(self) -> tuple[str, ...]:

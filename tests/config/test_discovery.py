@@ -140,13 +140,10 @@ def test_adapter_without_check_path_gets_only_directories(repo: Repo) -> None:
     assert repo.adapter.checked == []
 
 
-def test_glob_as_path_is_rejected(repo: Repo) -> None:
+def test_glob_that_matches_nothing_is_rejected(repo: Repo) -> None:
     repo.write('stacks: [{path: "apps/*", tool: kubectl}]')
     assert repo.problem_lines() == [
-        (
-            "sluiceway.yaml:1 stacks[0].path: there is no such directory, and a path can't be a glob: "
-            "write an entry for each stack"
-        )
+        ("sluiceway.yaml:1 stacks[0].path: `apps/*` matches no directory: fix the glob, or remove the entry")
     ]
 
 

@@ -33,6 +33,11 @@ class HelmAdapter(BuiltInAdapter):
 
         return check_files(stack, root)
 
+    def is_stack_directory(self, directory: Path, options: Mapping[str, Any]) -> bool:
+        from sluiceway.adapters.helm.chart.stack_directories import is_stack_directory
+
+        return is_stack_directory(directory, options)
+
     def warnings(
         self,
         stack: Stack,

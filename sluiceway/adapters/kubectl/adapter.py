@@ -133,6 +133,11 @@ class KubectlAdapter(BuiltInAdapter):
     def check_path(self, stack: Stack, root: Path) -> list[FileProblem]:
         return check_file_stack(stack, root)
 
+    def is_stack_directory(self, directory: Path, options: Mapping[str, Any]) -> bool:
+        from sluiceway.adapters.kubectl.manifests.stack_directories import is_stack_directory
+
+        return is_stack_directory(directory, recursive=options.get("recursive") is True)
+
     def warnings(
         self,
         stack: Stack,

@@ -37,6 +37,10 @@ class OpenTofuAdapter(BuiltInAdapter):
 
         return check_files(stack, root)
 
+    def is_stack_directory(self, directory: Path, options: Mapping[str, Any]) -> bool:
+        suffixes = TOOLS[self.tool].suffixes
+        return any(path.name.endswith(suffixes) for path in directory.iterdir())
+
     def destination(
         self,
         stack: Stack,

@@ -12,7 +12,7 @@ from pathlib import Path
 from sluiceway.adapters.base import EmbedsFiles, FindsStacks, Proposal, Proposes
 from sluiceway.adapters.layout import SAMPLE_REASON, find_sample_directory, path_and_parents
 from sluiceway.adapters.registry import find_adapter, known_tools
-from sluiceway.config.keys import repo_path
+from sluiceway.config.key_types import repo_path
 from sluiceway.config.search import Search, SearchResult
 from sluiceway.model.globs import make_glob
 from sluiceway.model.stacks import Stack

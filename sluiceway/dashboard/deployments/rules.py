@@ -9,13 +9,10 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cache
 
-from pydantic import ValidationError
-
 from sluiceway.config import Config
-from sluiceway.config.document import parse
-from sluiceway.config.file import CONFIG_NAMES, decode
-from sluiceway.config.keys import FileKeys
-from sluiceway.config.model import Entry, Tickers, build_config, build_entry
+from sluiceway.config.file import CONFIG_NAMES
+from sluiceway.config.model import Entry, Tickers
+from sluiceway.config.reading import read_other_version
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import AccountKind, Role
 from sluiceway.dashboard.workflow.step import Step
@@ -105,15 +102,14 @@ def _may_have_been_removed(step: Step, name: str) -> bool:
 
 
 def _parse_rules(step: Step, name: str, content: bytes) -> Rules:
-    keys = _parse_keys(content)
-    if keys is None:
+    config = read_other_version(name, content, step.context.project.root)
+    if config is None:
         raise DashboardError(
             f"{name} of the default branch has problems, so it is not known who may deploy. "
             "`sluiceway check` lists them."
         )
 
-    config = build_config(name, keys)
-    entries = [build_entry(index, entry, "", {}, keys) for index, entry in enumerate(keys.stacks)]
+    entries = config.entries
     # The checkout must allow deploys too. Otherwise it draws rows without boxes, and can't compare
     # them with the ticked row.
     return Rules(
@@ -122,20 +118,6 @@ def _parse_rules(step: Step, name: str, content: bytes) -> Rules:
         tickers=_match_tickers(step, config, entries),
         outdated=_find_reconfigured_stacks(step, entries),
     )
-
-
-def _parse_keys(content: bytes) -> FileKeys | None:
-    """Return None if the file is invalid. The files of its stacks are not available to check."""
-    text = decode(content)
-    if not isinstance(text, str) or not text:
-        return None
-    root, findings = parse(text)
-    if root is None or findings:
-        return None
-    try:
-        return FileKeys.model_validate(root.data)
-    except ValidationError:
-        return None
 
 
 def _match_tickers(step: Step, config: Config, entries: Sequence[Entry]) -> dict[str, Tickers]:

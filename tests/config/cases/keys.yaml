@@ -5,14 +5,17 @@ keys of the file:
   at: '1 '
   invalid:
     - values: ['stack: []']
-      problem: 'stack: unknown key; did you mean `stacks`? Known here: repository, formerRepositories, stacks, drift, ignore, deploys, tickers,
-        scan, dashboard'
+      problem: 'stack: unknown key; did you mean `stacks`? Known here: repository, formerRepositories, targets, stacks, drift,
+        ignore, deploys, tickers, protect, hold, autoDeploy, scan, dashboard'
     - values: ['"a\nb": 1']
-      problem: '["a\nb"]: unknown key. Known here: repository, formerRepositories, stacks, drift, ignore, deploys, tickers, scan, dashboard'
+      problem: '["a\nb"]: unknown key. Known here: repository, formerRepositories, targets, stacks, drift,
+        ignore, deploys, tickers, protect, hold, autoDeploy, scan, dashboard'
     - values: ['1: x']
-      problem: '["1"]: unknown key. Known here: repository, formerRepositories, stacks, drift, ignore, deploys, tickers, scan, dashboard'
+      problem: '["1"]: unknown key. Known here: repository, formerRepositories, targets, stacks, drift,
+        ignore, deploys, tickers, protect, hold, autoDeploy, scan, dashboard'
     - values: ['"<x>": 1']
-      problem: '["<x>"]: unknown key. Known here: repository, formerRepositories, stacks, drift, ignore, deploys, tickers, scan, dashboard'
+      problem: '["<x>"]: unknown key. Known here: repository, formerRepositories, targets, stacks, drift,
+        ignore, deploys, tickers, protect, hold, autoDeploy, scan, dashboard'
     - values: ['ignore: [{glob: a, reason: b, "<text>": c}]']
       problem: 'ignore[0]["<text>"]: unknown key. Known here: glob, reason'
     - values: ['stacks: web']
@@ -49,7 +52,8 @@ keys of the file:
     - values: ['dashboard: {timeZone: CEST}', 'dashboard: {timeZone: ../../etc/passwd}', 'dashboard: {timeZone: Europe}']
       problem: 'dashboard.timeZone: expected the name of an IANA time zone, such as `UTC` or `Europe/Berlin`'
     - values: ['[]']
-      problem: ': expected a mapping. Known keys: repository, formerRepositories, stacks, drift, ignore, deploys, tickers, scan, dashboard'
+      problem: ': expected a mapping. Known keys: repository, formerRepositories, targets, stacks, drift,
+        ignore, deploys, tickers, protect, hold, autoDeploy, scan, dashboard'
     - values: ['tickers: everyone']
       problem: 'tickers: expected `write`, `maintain` or `admin`, or a list of logins'
     - values: ['scan: {unrelated: [/x]}']
@@ -81,14 +85,17 @@ keys of an entry:
     - values: ['id: [a]']
       problem: 'id: expected text, found a list'
     - values: ['nam: x']
-      problem: 'nam: unknown key; did you mean `name`? Known here: path, name, id, tool, options, inputs, previewTimeout,
-        deployTimeout, dependsOn, drift, envFile, environment, tickers'
+      problem: 'nam: unknown key; did you mean `name`? Known here: path, targets, name, id, tool, options, set,
+        inputs, previewTimeout, deployTimeout, dependsOn, drift, envFile, environment, tickers, protect, unprotect, hold,
+        autoDeploy, destroy'
     - values: ['depends_on: [x]']
-      problem: 'depends_on: unknown key; did you mean `dependsOn`? Known here: path, name, id, tool, options, inputs,
-        previewTimeout, deployTimeout, dependsOn, drift, envFile, environment, tickers'
+      problem: 'depends_on: unknown key; did you mean `dependsOn`? Known here: path, targets, name, id, tool, options, set,
+        inputs, previewTimeout, deployTimeout, dependsOn, drift, envFile, environment, tickers, protect, unprotect, hold,
+        autoDeploy, destroy'
     - values: ['zzz: 1']
-      problem: 'zzz: unknown key. Known here: path, name, id, tool, options, inputs, previewTimeout, deployTimeout, dependsOn,
-        drift, envFile, environment, tickers'
+      problem: 'zzz: unknown key. Known here: path, targets, name, id, tool, options, set,
+        inputs, previewTimeout, deployTimeout, dependsOn, drift, envFile, environment, tickers, protect, unprotect, hold,
+        autoDeploy, destroy'
     - values: ['context: kind']
       problem: 'context: is an option of the tool: write it under `options` as `options: {context: …}`'
     - values: ['inputs: base/**']
@@ -180,7 +187,8 @@ an entry has a path and a tool:
     - values:
         - {tool: kubectl}
       problem: "path: is required: the stack's directory (for kubectl also a single file), relative to the root of the\
-        \ repo, with forward slashes; `.` is the root"
+        \ repo, with forward slashes; `.` is the root. With `*` or `**`, the entry is one stack for each\
+        \ directory that matches and has files for the tool"
     - values:
         - {path: web, options: {prune: true}}
       problem:

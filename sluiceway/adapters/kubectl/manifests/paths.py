@@ -11,15 +11,15 @@ from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import is_inside
 
-_KUSTOMIZATION_NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
-_MANIFEST_EXTENSIONS = (".yaml", ".yml", ".json")
+KUSTOMIZATION_NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+MANIFEST_EXTENSIONS = (".yaml", ".yml", ".json")
 _CONFIG_NAMES = ("sluiceway.yaml", "sluiceway.yml")
 _ALLOW_EMPTY_HINT = "or set `allowEmpty: true` if the stack is meant to be empty"
 
 
 def find_kustomization(directory: Path) -> str | None:
     """Return the file name of the directory's kustomization, or None if it has none."""
-    for name in _KUSTOMIZATION_NAMES:
+    for name in KUSTOMIZATION_NAMES:
         if (directory / name).is_file():
             return name
     return None
@@ -41,7 +41,7 @@ def list_manifest_names(directory: Path, root: Path, *, recursive: bool) -> list
         names = [
             entry.name
             for entry in entries
-            if entry.name.endswith(_MANIFEST_EXTENSIONS) and not entry.is_dir(follow_symlinks=False)
+            if entry.name.endswith(MANIFEST_EXTENSIONS) and not entry.is_dir(follow_symlinks=False)
         ]
     # Sluiceway's own configuration is not a manifest.
     if directory.resolve() == root.resolve():
@@ -69,7 +69,7 @@ def _walk_like_go(directory: Path, prefix: str) -> Iterator[str]:
     for entry in sorted_entries:
         if entry.is_dir(follow_symlinks=False):
             yield from _walk_like_go(directory, f"{prefix}{entry.name}/")
-        elif entry.name.endswith(_MANIFEST_EXTENSIONS):
+        elif entry.name.endswith(MANIFEST_EXTENSIONS):
             yield prefix + entry.name
 
 
@@ -102,7 +102,7 @@ def check_file_stack(stack: Stack, root: Path) -> list[FileProblem]:
     """Return the problems of a stack whose path is a file or does not exist."""
     path = root / stack.path
     target = KubectlTarget.from_stack(stack)
-    if path.name in _KUSTOMIZATION_NAMES:
+    if path.name in KUSTOMIZATION_NAMES:
         problem = f"is a kustomization file: use its directory, `{Path(stack.path).parent}`"
         return [FileProblem("path", problem)]
     if not path.exists():
@@ -119,7 +119,7 @@ def check_file_stack(stack: Stack, root: Path) -> list[FileProblem]:
 def _check_nested_kustomizations(stack: Stack, directory: Path) -> list[FileProblem]:
     kustomizations = []
     for parent, _, file_names in os.walk(directory):
-        paths = [Path(parent, name) for name in file_names if name in _KUSTOMIZATION_NAMES]
+        paths = [Path(parent, name) for name in file_names if name in KUSTOMIZATION_NAMES]
         kustomizations += [os.path.relpath(path, directory) for path in paths]
 
     problems = []
