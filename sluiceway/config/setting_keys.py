@@ -12,7 +12,7 @@ from sluiceway.config.document import Node
 from sluiceway.config.key_types import MAPPING_TAG, STRING_TAG, choose_mapping_tag
 from sluiceway.model.paths import Path
 from sluiceway.model.settings import Setting
-from sluiceway.processes.environment import SEAL_KEY
+from sluiceway.processes.environment import SEAL_KEY, is_own_secret
 
 _VARIABLE = r"[A-Za-z_][A-Za-z0-9_]*"
 _FORMS = ("value", "env", "stack")
@@ -21,7 +21,7 @@ _FORMS = ("value", "env", "stack")
 def _check_variable(name: str) -> str:
     if not re.fullmatch(_VARIABLE, name):
         raise ValueError("expected the name of a variable, without `$`: letters, digits and `_`")
-    if name == SEAL_KEY or name.startswith("INPUT_"):
+    if is_own_secret(name):
         raise ValueError(
             f"`{SEAL_KEY}` and `INPUT_*` are Sluiceway's own secrets, and never go into a stack: "
             "use another variable"

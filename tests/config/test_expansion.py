@@ -1,4 +1,4 @@
-"""Targets, path globs and what stacks inherit. Their bad inputs are in ``cases/targets.yaml``."""
+"""Targets, path globs and what stacks inherit. Their bad inputs are in ``tests/messages/cases.yaml``."""
 
 import json
 from dataclasses import replace
@@ -33,7 +33,7 @@ class Capable(FakeAdapter):
     def options(self):
         return KubectlOptions
 
-    def check_settings(self, stack, root):
+    def check_settings(self, stack, _root):
         keys = [setting.key for setting in stack.settings if setting.key in ("bad", "late")]
         return [FileProblem(key, "is not declared", fails_preview=key == "late") for key in keys]
 
@@ -213,7 +213,11 @@ stacks:
 
 
 def test_problem_of_some_stacks_names_them_and_one_of_all_is_told_once(tmp_path):
-    text = 'stacks:\n  - {path: gone, targets: [staging, prod], tool: basic}\n  - path: "${target}"\n    targets: [staging, prod]\n    tool: basic\n'
+    text = """\
+stacks:
+  - {path: gone, targets: [staging, prod], tool: basic}
+  - {path: "${target}", targets: [staging, prod], tool: basic}
+"""
     problems = list_problems(tmp_path, TARGETS + text, {"prod/x": ""}, FAKES)
     missing = "there is no such directory: fix the path, or create the directory"
     assert problems == [f"5 stacks[0].path: {missing}", f"6 stacks[1].path: {missing} (for `staging:staging`)"]

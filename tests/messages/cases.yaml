@@ -66,6 +66,79 @@ problems:
           - just text
           - {path: c, tool: kubectl, options: {context: 7}}
           - {path: apps/*, tool: kubectl}
+  - says: "Targets and variables:"
+    files:
+      sluiceway.yaml: |
+        targets:
+          staging: {vars: {zones: [a], wait: "yes", dir: a, 1st: a}, destroy: true}
+          prod: {vars: {context: eks}, tickers: admin, var: {}}
+        stacks:
+          - {path: web, tool: kubectl, targets: [prd, qa, prod, prod, [a]], tickers: write}
+          - {path: a, tool: kubectl, targets: prod}
+          - {path: b, tool: kubectl, targets: [prod], name: eu}
+          - {path: c, tool: kubectl, targets: [prod], inputs: ["${contxt}", "${zone}", "${a:-b}"]}
+          - {path: "${dir}", tool: kubectl, targets: [prod]}
+          - {path: d, tool: kubectl, targets: [staging], id: "d-${zones}", set: {d: 1, "${dir}": 2}}
+          - {path: web, tool: kubectl, targets: [staging], options: {wait: "${wait}"}}
+          - {path: web, tool: kubectl, name: staging}
+          - {path: web, tool: kubectl, targets: [staging, prod], name: "x-${target}", id: same}
+      web/a.yaml: ""
+  - says: "Path globs:"
+    files:
+      sluiceway.yaml: |
+        stacks:
+          - {path: "apps/*", tool: opentofu}
+          - {path: "apps/a**", tool: kubectl}
+          - {path: "apps/*", tool: kubectl, id: "${target}", destroy: true}
+          - {path: "apps/*", tool: kubectl, name: a, dependsOn: ["apps/${dir}:a", "apps/a:a"], targets: [prod]}
+          - {path: "apps/*", tool: kubectl, name: b, dependsOn: ["apps/a:b"]}
+      apps/a/a.yaml: "{apiVersion: v1, kind: ConfigMap}"
+      apps/b/a.yaml: "{apiVersion: v1, kind: ConfigMap}"
+  - says: "Values of `set`:"
+    files:
+      sluiceway.yaml: |
+        stacks:
+          - path: web
+            tool: kubectl
+            set:
+              A: [1]
+              B: {limits: 1}
+              C: {value: 1, env: C}
+              D: {value: 1, secret: true}
+              E: {env: $E}
+              F: {env: INPUT_TOKEN}
+              G: {stack: db}
+              H: {stack: db, output: host}
+              I:
+              J: .inf
+          - {path: web, id: db, name: db, tool: kubectl, set: {A: {stack: web, output: a}}}
+      web/a.yaml: ""
+  - says: "Rules:"
+    files:
+      sluiceway.yaml: |
+        protect: ["", "Job ", "{Job,Secret}", "aws_[ds]*", 'module.a["b c"].*', "aws_instance.web[0]"]
+        hold: true
+        autoDeploy:
+          - {op: upgrade}
+          - {op: []}
+          - {op: delete, paths: [spec]}
+          - {op: update, type: "Job|Pod", paths: ["**", "*", /spec/replicas]}
+        scan: {values: public}
+        targets: {staging: {}}
+        stacks:
+          - {path: web, tool: kubectl, unprotect: ["Job/*"]}
+          - {path: web, name: a, tool: kubectl, destroy: [staging], unprotect: {staging: [a]}}
+          - {path: web, tool: kubectl, targets: [staging], destroy: [prod], unprotect: [a]}
+          - {path: ., tool: kubectl, targets: [staging], unprotect: {staging: a}}
+      web/a.yaml: ""
+      a.yaml: ""
+  - says: "Too many stacks:"
+    files:
+      sluiceway.yml: {repeat: ["stacks: [", 1, "{},", 10001, "]", 1]}
+  - says: "Too large an expansion:"
+    files:
+      sluiceway.yml:
+        repeat: ["targets: {a: {vars: {x: ", 1, x, 100000, "}}}\nstacks: [{targets: [a], id: '", 1, "${x}", 1000, "'}]", 1]
   - says: "Names and titles:"
     files:
       sluiceway.yaml: |
@@ -500,6 +573,10 @@ problems:
       net/main.tf: "terraform {\n  backend \"s3\" {}\n}\n"
 
 unseen: # messages that no case can produce, with the reason
+  - "is not supported for" # only for an adapter of another package
+  - "passes more than" # needs 200,000 directories
+  - "passes a directory that can't be read" # root can read every directory
+  - "so its spelling is lost" # tests/config/test_expansion.py
   "the others were not searched": it takes 200,000 directories
   "such as a terminal colour code": only for manifests; sluiceway.yaml is rejected before it is parsed
   "it has no default": every key has a description

@@ -64,14 +64,15 @@ class Message:
     place: str
     next_step: str = ""
 
-    @property
-    def pattern(self) -> re.Pattern[str]:
-        """An expression that finds the words in a text."""
-        return re.compile(_expression(self.words), re.DOTALL)
-
-
-def _expression(words: str) -> str:
-    return ".*?".join(re.escape(part) for part in _NAMED.split(words))
+    def appears_in(self, text: str) -> bool:
+        """Look for the parts between the gaps in order. A regex would backtrack for minutes."""
+        position = 0
+        for part in _NAMED.split(self.words):
+            position = text.find(part, position)
+            if position < 0:
+                return False
+            position += len(part)
+        return True
 
 
 def problem_messages() -> list[Message]:
@@ -155,7 +156,7 @@ def cases() -> dict[str, Any]:
 
 def missing(messages: Iterable[Message], printed: str) -> list[str]:
     """Return the messages that ``said`` has no example of."""
-    return [f"{message.place}: {message.words}" for message in messages if not message.pattern.search(printed)]
+    return [f"{message.place}: {message.words}" for message in messages if not message.appears_in(printed)]
 
 
 def lay(files: dict[str, Any], root: Path) -> None:

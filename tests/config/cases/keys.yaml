@@ -23,8 +23,9 @@ keys of the file:
     - values: ['stacks:']
       problem: 'stacks: expected a list, found no value'
     - values: ['stacks: [web]']
-      problem: 'stacks[0]: expected a mapping, found text. Known keys: path, name, id, tool, options, inputs, previewTimeout,
-        deployTimeout, dependsOn, drift, envFile, environment, tickers'
+      problem: 'stacks[0]: expected a mapping, found text. Known keys: path, targets, name, id, tool, options, set,
+        inputs, previewTimeout, deployTimeout, dependsOn, drift, envFile, environment, tickers, protect, unprotect, hold,
+        autoDeploy, destroy'
     - values: ['drift: true']
       problem: 'drift: expected a mapping, found true: write `drift: {enabled: true}`'
     - values: ['scan: true']
@@ -200,7 +201,7 @@ an entry has a path and a tool:
         - 'options.release: is required: the name of the release'
         - 'options.namespace: is required: the namespace of the release (`--namespace`)'
         - "options.chart: is required: a local chart, as `./path` or `../path` from the stack's directory,\
-          \ or a remote one, as `repo/name` or `oci://host/path`"
+          \ or a remote one, as `repo/name`, `oci://host/path`, or its name in `repository`"
 
 whole files:
   file: $value
