@@ -72,6 +72,8 @@ nav:
       - troubleshooting.md
   - Reference:
       - configuration.md
+      - inputs.md
+      - rules.md
       - command-line.md
       - kubectl.md
       - helm.md

@@ -293,3 +293,24 @@ def ticking(*seconds: float) -> Callable[[], float]:
 
 INSTALLED: Adapter = FakeAdapter()
 """The adapter that the registry finds for ``tool: fake``, where a test installs it there."""
+
+
+@dataclass
+class CapableAdapter(FakeAdapter):
+    """Also takes settings, gives outputs, names stores and destroys."""
+
+    outputs: Mapping[str, Scripted] = field(default_factory=dict)
+    stores: Mapping[str, str | None] = field(default_factory=dict)
+
+    def check_settings(self, stack: Stack, root: Path) -> list[FileProblem]:
+        return []
+
+    def read_outputs(self, place: Workplace) -> Any:
+        return self._answer("outputs", place, self.outputs[place.stack.id])
+
+    def store(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> str | None:
+        return self.stores.get(stack.id, stack.id)
+
+    def preview_destroy(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
+        self.asked.append(f"destroy {place.stack.id}")
+        return self.preview(place, keep=keep)

@@ -16,7 +16,6 @@ from tests.github_actions.workflow import WorkflowRun
 CI = Path(__file__).parents[1] / "examples" / "ci"
 GITHUB: dict[str, Any] = yaml.load((CI / "github-actions.yml").read_text(encoding="utf-8"), yaml.BaseLoader)  # noqa: S506 - text
 GITLAB: dict[str, Any] = yaml.load((CI / ".gitlab-ci.yml").read_text(encoding="utf-8"), yaml.BaseLoader)  # noqa: S506 - text
-APPROVED = ["--hash=web=0123456789abcdef", "--", "web"]
 
 
 def scripts() -> Iterator[str]:
@@ -28,15 +27,12 @@ def scripts() -> Iterator[str]:
 
 
 def typed() -> list[list[str]]:
-    """Return the words of every command of ours, with what a shell would put in the place of lists."""
-    found = []
+    """Return the arguments of each command that starts Sluiceway."""
+    commands = []
     for script in scripts():
-        for line in re.findall(r"^.*\bsluiceway [a-z].*$", script, re.MULTILINE):
-            words = shlex.split(line)
-            rest = [word for word in words[words.index("sluiceway") + 1 :] if word not in {"--", "${stacks[@]}"}]
-            piped = words[0] == "xargs" or "${hashes[@]}" in rest
-            found.append([word for word in rest if word != "${hashes[@]}"] + (APPROVED if piped else []))
-    return found
+        for line in re.findall(r"^sluiceway [a-z][^|\n]*", script, re.MULTILINE):
+            commands.append(shlex.split(line)[1:])  # noqa: PERF401 - clearer
+    return commands
 
 
 def parsed(words: list[str]) -> dict[str, Any]:
@@ -52,9 +48,9 @@ def test_every_command_is_one_that_the_command_line_takes() -> None:
     for words in commands:
         given = parsed(words)
         if words[0] == "preview":
-            assert [output.partition("=")[0] for output in given["output"]] == ["json", "html", "junit"]
+            assert [output.partition("=")[0] for output in given["output"]][:2] == ["json", "html"]
         if words[0] == "deploy":
-            assert (given["stacks"], given["hash"]) == (("web",), ("web=0123456789abcdef",))
+            assert Path(given["approved"]).name == "preview.json"
 
 
 def test_a_command_that_is_not_taken_would_be_told() -> None:
@@ -62,10 +58,14 @@ def test_a_command_that_is_not_taken_would_be_told() -> None:
         parsed(["preview", "--form", "json"])
 
 
-def test_the_hash_that_is_deployed_is_that_of_what_is_pending() -> None:
-    queries = [script for script in scripts() if ".stack" in script]
-    assert len(queries) == 3
-    assert ['.stacks[] | select(.state == "pending")' in script for script in queries] == [True, False, True]
+def test_the_deploy_gets_the_report_of_the_preview() -> None:
+    assert [script for script in scripts() if "jq" in script or "xargs" in script] == []
+    upload, download = (
+        next(step["with"] for step in GITHUB["jobs"][job]["steps"] if f"/{action}-artifact@" in step.get("uses", ""))
+        for job, action in (("preview", "upload"), ("deploy", "download"))
+    )
+    assert download["name"] == upload["name"]
+    assert "preview.json" in GITLAB["preview"]["artifacts"]["paths"]
     assert GITHUB["jobs"]["deploy"]["needs"] == ["preview", "review"]
     assert GITLAB["deploy"]["needs"] == ["preview"]
 
@@ -83,8 +83,8 @@ def test_github_may_read_and_a_job_that_waits_for_a_person_holds_nobody_up() -> 
     assert all(int(job["timeout-minutes"]) <= 60 for job in jobs.values())
 
 
-def started(event: str, *, fails: str = "", found: str = "[1]", head: str = "a/b", **given: Any) -> list[str]:
-    """Return the jobs that an event starts, where the preview has ``found`` something and one job ``fails``."""
+def started(event: str, *, fails: str = "", pending: str = "true", head: str = "a/b", **given: Any) -> list[str]:
+    """Return the jobs that an event starts, if the preview says ``pending`` and one job ``fails``."""
     github = {
         "event_name": event,
         "event": {"pull_request": {"head": {"repo": {"full_name": head}}}},
@@ -93,16 +93,16 @@ def started(event: str, *, fails: str = "", found: str = "[1]", head: str = "a/b
         "ref": given.pop("ref", "refs/heads/main" if event in {"push", "workflow_dispatch"} else "refs/pull/1/merge"),
     }
     run = WorkflowRun(GITHUB, github, given)
-    done = run.run(lambda job: (job.name != fails, {"found": {"stacks": found}}))
+    done = run.run(lambda job: (job.name != fails, {"preview": {"pending": pending}}))
     return [name for name, one in done.items() if one.result != "skipped"]
 
 
 def test_github_deploys_only_from_main_and_only_what_a_person_approved() -> None:
-    by_hand = {"inputs": {"stacks": "[1]"}, "vars": {"DEPLOY_BY_HAND": "true"}}
+    by_hand = {"inputs": {"preview": "7"}, "vars": {"DEPLOY_BY_HAND": "true"}}
     assert started("workflow_dispatch", inputs=by_hand["inputs"]) == []  # no way round the reviewers
     assert started("push") == started("workflow_dispatch") == ["preview", "review", "deploy"]
     assert started("push", fails="review") == ["preview", "review"]
-    assert started("push", fails="preview") == started("push", found="[]") == ["preview"]
+    assert started("push", fails="preview") == started("push", pending="") == ["preview"]
     assert started("push", vars={"DEPLOY_BY_HAND": "true"}) == ["preview"]
     assert started("workflow_dispatch", **by_hand) == ["deploy"]
     assert started("workflow_dispatch", ref="refs/heads/topic") == ["preview"]

@@ -15,7 +15,7 @@ variables:
 .sluiceway:
   image: python:3.13-slim
   before_script:
-    - apt-get update -qq && apt-get install -qq -y --no-install-recommends curl diffutils jq
+    - apt-get update -qq && apt-get install -qq -y --no-install-recommends curl diffutils
     - curl -fsSLO "https://dl.k8s.io/release/$KUBECTL/bin/linux/amd64/kubectl"
     - curl -fsSLO "https://dl.k8s.io/release/$KUBECTL/bin/linux/amd64/kubectl.sha256"
     - echo "$(cat kubectl.sha256)  kubectl" | sha256sum --check
@@ -65,10 +65,7 @@ deploy:
   resource_group: production
   script:
     # What has changed in the cluster since has another hash: that stack ends as moved, and nothing of it is deployed.
-    - |
-      jq -r '[.stacks[] | select(.state == "pending")] | select(length > 0)
-        | (.[] | "--hash=\(.stack)=\(.hash)"), "--", .[].stack' preview.json > approved
-      xargs -r -d '\n' -a approved sluiceway deploy --repository "$CI_PROJECT_PATH" --output junit=deploy.xml
+    - sluiceway deploy --approved preview.json --repository "$CI_PROJECT_PATH" --output junit=deploy.xml
   artifacts:
     when: always
     access: developer

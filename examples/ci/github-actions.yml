@@ -19,8 +19,8 @@ on:
     branches: [main]
   workflow_dispatch:
     inputs:
-      stacks:
-        description: With DEPLOY_BY_HAND, what to deploy, copied from the end of a preview's summary. Leave it empty for a new preview.
+      preview:
+        description: With DEPLOY_BY_HAND, the id of the run to deploy, copied from the end of a preview's summary. Leave it empty for a new preview.
 
 permissions: {}
 
@@ -52,7 +52,7 @@ jobs:
     # Forks and Dependabot get no secrets, so they can't look.
     if: >-
       github.actor != 'dependabot[bot]' &&
-      (github.event_name == 'push' || (github.event_name == 'workflow_dispatch' && !inputs.stacks) ||
+      (github.event_name == 'push' || (github.event_name == 'workflow_dispatch' && !inputs.preview) ||
       (github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name == github.repository))
     runs-on: ubuntu-latest
     timeout-minutes: 20
@@ -60,7 +60,7 @@ jobs:
       contents: read
       # id-token: write # for a cloud login, below
     outputs:
-      stacks: ${{ steps.found.outputs.stacks }}
+      pending: ${{ steps.preview.outputs.pending }}
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
@@ -94,32 +94,32 @@ jobs:
       #   with: {client-id: "...", tenant-id: "...", subscription-id: "..."}
       # - uses: azure/aks-set-context@60623acbdcbbdcf799ad50a1adf8703874339f8b # v5.0.0
       #   with: {resource-group: production, cluster-name: production}
-      - name: Preview
+      - id: preview
+        name: Preview
+        env:
+          BY_HAND: ${{ vars.DEPLOY_BY_HAND }}
         # The report is in the log and, as Markdown, in the step's summary, where the reviewer reads it.
-        run: sluiceway preview --output json=preview.json --output html=preview.html --output junit=preview.xml
+        run: |
+          code=0
+          sluiceway preview --exit-code --output json=preview.json --output html=preview.html || code=$?
+          [ "$code" = 3 ] || exit "$code" # 3: there is something to deploy
+          echo "pending=true" >> "$GITHUB_OUTPUT"
+          if [ "${BY_HAND:-}" = true ] && [ "$GITHUB_REF" = refs/heads/main ]; then
+            printf '\nTo deploy this by hand, run this workflow with: %s\n' "$GITHUB_RUN_ID" >> "$GITHUB_STEP_SUMMARY"
+          fi
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: ${{ !cancelled() }}
         with:
           name: preview
           path: preview.*
           retention-days: 30
-      - id: found
-        name: Hand the hashes over
-        env:
-          BY_HAND: ${{ vars.DEPLOY_BY_HAND }}
-        run: |
-          stacks=$(jq -c '[.stacks[] | select(.state == "pending") | {stack, hash}]' preview.json)
-          echo "stacks=$stacks" >> "$GITHUB_OUTPUT"
-          if [ "${BY_HAND:-}" = true ] && [ "$GITHUB_REF" = refs/heads/main ] && [ "$stacks" != '[]' ]; then
-            printf '\nTo deploy this by hand, run this workflow with:\n\n    %s\n' "$stacks" >> "$GITHUB_STEP_SUMMARY"
-          fi
 
   # A job of its own: one that waits for a review would hold the deploy's concurrency group, for up to 30 days.
   review:
     name: Review
     needs: preview
     # A preview that failed leaves this out, and so does one with nothing to deploy.
-    if: github.ref == 'refs/heads/main' && needs.preview.outputs.stacks != '[]' && vars.DEPLOY_BY_HAND != 'true'
+    if: github.ref == 'refs/heads/main' && needs.preview.outputs.pending == 'true' && vars.DEPLOY_BY_HAND != 'true'
     runs-on: ubuntu-latest
     timeout-minutes: 5
     environment: review
@@ -132,7 +132,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: |
           reviews=$(gh api "repos/$GITHUB_REPOSITORY/actions/runs/$GITHUB_RUN_ID/approvals")
-          jq -e 'any(.[]; .state == "approved")' <<< "$reviews" > /dev/null || {
+          grep -Eq '"state": ?"approved"' <<< "$reviews" || {
             echo "::error::Nobody approved this, so nothing is deployed. Give the environment review required reviewers, or set the variable DEPLOY_BY_HAND to true."
             exit 1
           }
@@ -140,10 +140,10 @@ jobs:
   deploy:
     name: Deploy
     needs: [preview, review]
-    # After a review; or, only where the repository has none, started by hand with the hashes of a preview.
+    # After a review; or, only where the repository has none, started by hand with the id of a preview's run.
     if: >-
       !cancelled() && github.ref == 'refs/heads/main' &&
-      (needs.review.result == 'success' || (inputs.stacks && vars.DEPLOY_BY_HAND == 'true'))
+      (needs.review.result == 'success' || (inputs.preview && vars.DEPLOY_BY_HAND == 'true'))
     runs-on: ubuntu-latest
     timeout-minutes: 60
     environment: production
@@ -152,6 +152,7 @@ jobs:
       cancel-in-progress: false
     permissions:
       contents: read
+      actions: read # the report of the preview
       # id-token: write # for a cloud login
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
@@ -171,11 +172,12 @@ jobs:
           install -m 600 /dev/null "$RUNNER_TEMP/kubeconfig"
           printf '%s' "$CONFIG" > "$RUNNER_TEMP/kubeconfig"
           echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
+        with:
+          name: preview
+          path: ${{ runner.temp }}/approved
+          run-id: ${{ inputs.preview || github.run_id }}
+          github-token: ${{ github.token }}
       - name: Deploy what was approved
-        env:
-          STACKS: ${{ inputs.stacks || needs.preview.outputs.stacks }}
         # What has changed in the cluster since has another hash: that stack ends as moved, and nothing of it is deployed.
-        run: |
-          mapfile -t hashes < <(jq -r '.[] | "--hash=\(.stack)=\(.hash)"' <<< "$STACKS")
-          mapfile -t stacks < <(jq -r '.[].stack' <<< "$STACKS")
-          sluiceway deploy --output json=deploy.json "${hashes[@]}" -- "${stacks[@]}"
+        run: sluiceway deploy --approved "$RUNNER_TEMP/approved/preview.json" --output json=deploy.json

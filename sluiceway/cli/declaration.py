@@ -103,7 +103,7 @@ def _shared_options(  # noqa: PLR0913 - each parameter is an option
         typer.Option(
             min=1,
             metavar="N",
-            help="How many stacks to preview at once. [default: CPU cores, at most 8]",
+            help="How many stacks to preview at once. [default: by cores and memory]",
         ),
     ] = None,
     replay: Annotated[

@@ -1,5 +1,6 @@
 """Declares the commands that users type themselves. A function's docstring is its help."""
 
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -30,12 +31,28 @@ Stack = Annotated[
 OptionalStacks = Annotated[
     list[str] | None,
     typer.Argument(
-        metavar="STACK...", help="Ids of stacks. [default: all]", autocompletion=_complete_stack_id
+        metavar="STACK...", help="Ids of stacks, or globs of ids. [default: all]", autocompletion=_complete_stack_id
     ),
 ]
-RequiredStacks = Annotated[
-    list[str],
-    typer.Argument(metavar="STACK...", help="Ids of stacks.", autocompletion=_complete_stack_id),
+DeployedStacks = Annotated[
+    list[str] | None,
+    typer.Argument(
+        metavar="STACK...", help="Ids of stacks, or globs of ids.", autocompletion=_complete_stack_id
+    ),
+]
+Targets = Annotated[
+    list[str] | None,
+    typer.Option(metavar="NAME", help="Only the stacks of this target. Repeatable."),
+]
+ChangedSince = Annotated[
+    str | None,
+    typer.Option(metavar="REF", help="Only the stacks affected by changes since this git ref."),
+]
+Values = Annotated[
+    bool, typer.Option("--values", help="Show all values that are not secret. The hash is the same.")
+]
+Parallel = Annotated[
+    int, typer.Option(min=1, metavar="N", help="How many independent stacks to deploy at once.")
 ]
 ExitCode = Annotated[
     bool,
@@ -105,33 +122,40 @@ def stacks(args: Arguments, output: "Output") -> int:
 
 @command(
     "sluiceway preview",
-    "sluiceway preview web --format json",
+    "sluiceway preview web --values",
+    "sluiceway preview 'charts/*' --target prod --changed-since origin/main",
     "sluiceway preview --output html=preview.html --output junit=preview.xml",
     "sluiceway preview --exit-code --quiet",
 )
-def preview(
-    args: Arguments, output: "Output", stacks: OptionalStacks = None, *, exit_code: ExitCode = False
+def preview(  # noqa: PLR0913 - each parameter is an option
+    args: Arguments, output: "Output", stacks: OptionalStacks = None, *, target: Targets = None, changed_since: ChangedSince = None, values: Values = False, exit_code: ExitCode = False,
 ) -> int:
     """Show what a deploy would change now.
 
     Each stack with changes gets a hash. Pass it to deploy to approve exactly those changes.
     """
     from sluiceway.commands import preview
+    from sluiceway.commands.selection import Filters
 
-    return preview.run(args, output, stacks or [], drift=False, exit_code=exit_code)
+    args = replace(args, values=values)
+    filters = Filters(tuple(target or ()), changed_since)
+    return preview.run(args, output, stacks or [], drift=False, exit_code=exit_code, filters=filters)
 
 
 @command("sluiceway drift", "sluiceway drift web --format json | jq '.stacks[].drift'")
-def drift(
-    args: Arguments, output: "Output", stacks: OptionalStacks = None, *, exit_code: ExitCode = False
+def drift(  # noqa: PLR0913 - each parameter is an option
+    args: Arguments, output: "Output", stacks: OptionalStacks = None, *, target: Targets = None, changed_since: ChangedSince = None, values: Values = False, exit_code: ExitCode = False,
 ) -> int:
     """Show what changed outside the code, and who did it.
 
     The preview is included, and one hash covers both. Deploy that hash with --repair-drift.
     """
     from sluiceway.commands import preview
+    from sluiceway.commands.selection import Filters
 
-    return preview.run(args, output, stacks or [], drift=True, exit_code=exit_code)
+    args = replace(args, values=values)
+    filters = Filters(tuple(target or ()), changed_since)
+    return preview.run(args, output, stacks or [], drift=True, exit_code=exit_code, filters=filters)
 
 
 @command(
@@ -153,13 +177,19 @@ def diff(args: Arguments, output: "Output", stack: Stack) -> int:
     "sluiceway deploy web",
     "sluiceway deploy web --hash 0123456789abcdef",
     "sluiceway deploy net web --hash net=$NET_HASH --hash web=$WEB_HASH",
+    "sluiceway deploy --all --target staging",
+    "sluiceway deploy --approved preview.json --parallel 4",
+    "sluiceway deploy --auto",
     without=["concurrency"],
 )
 def deploy(  # noqa: PLR0913 - each parameter is an option
     args: Arguments,
     output: "Output",
-    stacks: RequiredStacks,
+    stacks: DeployedStacks = None,
     *,
+    all_stacks: Annotated[bool, typer.Option("--all", help="Take every stack.")] = False,
+    target: Targets = None,
+    changed_since: ChangedSince = None,
     hash: Annotated[  # noqa: A002 - the option's name
         list[str] | None,
         typer.Option(
@@ -167,6 +197,17 @@ def deploy(  # noqa: PLR0913 - each parameter is an option
             help="The approved hash, one per stack. Without it, a terminal prompts you.",
         ),
     ] = None,
+    approved: Annotated[
+        Path | None,
+        typer.Option(
+            metavar="FILE", help="Take stacks and hashes from a JSON report of preview or drift."
+        ),
+    ] = None,
+    auto: Annotated[
+        bool, typer.Option("--auto", help="Deploy what autoDeploy allows, and list the rest.")
+    ] = False,
+    parallel: Parallel = 1,
+    values: Values = False,
     repair_drift: Annotated[
         bool,
         typer.Option("--repair-drift", help="Also repair drift. Use the hash that `drift` showed."),
@@ -188,15 +229,21 @@ def deploy(  # noqa: PLR0913 - each parameter is an option
     Each stack is previewed again, and deployed only if its hash is the approved one.
     """
     from sluiceway.commands import deploy
+    from sluiceway.commands.selection import Filters
 
     request = deploy.Request(
-        names=tuple(stacks),
+        names=tuple(stacks or ()),
         hashes=tuple(hash or ()),
         repair_drift=repair_drift,
         minutes=timeout,
         wait=wait,
+        all_stacks=all_stacks,
+        filters=Filters(tuple(target or ()), changed_since),
+        approved_report=approved,
+        by_rule=auto,
+        parallel=parallel,
     )
-    return deploy.run(args, output, request)
+    return deploy.run(replace(args, values=values), output, request)
 
 
 @command(

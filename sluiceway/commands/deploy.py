@@ -1,21 +1,26 @@
-"""``sluiceway deploy``: deploys what the user approves, with ``--hash`` or at a prompt."""
+"""``sluiceway deploy``: deploys what the user approves, or what ``autoDeploy`` allows."""
 
 import os
-import re
 import select
 import sys
 import termios
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
+from contextlib import closing
 from dataclasses import dataclass, field, replace
+from pathlib import Path
 
+from sluiceway.commands.approved_report import HASH, read_approved_report
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.context import CommandContext, open_context
 from sluiceway.commands.output import Output
 from sluiceway.commands.reporting import report
+from sluiceway.commands.selection import NO_FILTERS, Filters, choose_stacks
 from sluiceway.model.rows import Row
-from sluiceway.model.text import make_visible
+from sluiceway.model.stacks import Stack
+from sluiceway.model.value_lines import hides_values, without_values
+from sluiceway.model.text import join_names, make_visible
 from sluiceway.processes import interrupted_by
-from sluiceway.reports.text import row_lines
+from sluiceway.reports.text import PROMPT_HINT, row_lines
 from sluiceway.reports.view import deploy_command
 from sluiceway.runs.approval import REPAIR_HINT
 from sluiceway.runs.deploy import (
@@ -27,9 +32,17 @@ from sluiceway.runs.deploy import (
     deploy_stacks,
 )
 
-_HASH = re.compile(r"[0-9a-f]{16}")
 _POLL_SECONDS = 0.1
 _MAX_ANSWER_BYTES = 1024
+_MAX_LISTED_STACKS = 20
+_EXCLUSIVE_ARGUMENTS = (
+    ("--all", "STACK"),
+    ("--approved", "--hash"),
+    ("--approved", "--auto"),
+    ("--approved", "--repair-drift"),
+    ("--auto", "--hash"),
+    ("--auto", "--repair-drift"),
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,36 +57,108 @@ class Request:
     """The time limit of each stack's deploy."""
     wait: bool | None = None
     """None leaves it to the options of each stack."""
+    all_stacks: bool = False
+    filters: Filters = NO_FILTERS
+    approved_report: Path | None = None
+    by_rule: bool = False
+    parallel: int = 1
 
 
 def run(args: Arguments, output: Output, request: Request) -> int:
     """Deploy the stacks in the order of ``dependsOn``, and report the outcome of each."""
-    with open_context(args, output, "deploy", request.names) as context:
-        hashes = parse_hashes(request.hashes, request.names, context.project.resolve_id)
-        return deploy_approved(context, request, Approver(context, hashes))
+    _check_request(request)
+    # A report may name any stack.
+    needed_names = request.filters.list_needed_stacks(() if request.approved_report else request.names)
+    with open_context(args, output, "deploy", needed_names) as context:
+        stacks = choose_stacks(context, request.names, request.filters)
+        if request.approved_report is not None:
+            approver = _read_report(context, request.approved_report, stacks)
+            stacks = [stack for stack in stacks if stack.id in approver.hashes]
+        elif request.by_rule:
+            approver = RuleApprover(context, hashes={})
+        else:
+            stack_ids = [stack.id for stack in stacks]
+            hashes = parse_hashes(request.hashes, stack_ids, context.project.resolve_id)
+            approver = Approver(context, hashes)
+
+        exit_code = deploy_approved(context, request, approver, stacks)
+
+    # Without a config file or a stack, this is probably the wrong directory.
+    has_project = context.project.config.file or context.project.stacks
+    return exit_code if has_project else Exit.USAGE
 
 
-def deploy_approved(context: CommandContext, request: Request, approver: "Approver") -> int:
-    """Deploy the stacks that ``approver`` approves, and return the exit code."""
-    stacks = context.project.select_stacks(request.names)
+def deploy_approved(
+    context: CommandContext,
+    request: Request,
+    approver: "Approver",
+    stacks: Sequence[Stack] | None = None,
+) -> int:
+    """Deploy those of ``stacks``, or of the named stacks, that ``approver`` approves."""
+    if stacks is None:
+        stacks = context.project.select_stacks(request.names)
     context.progress.set_total(len(stacks))
     options = DeployOptions(
-        approver, repair_drift=request.repair_drift, minutes=request.minutes, hashes=approver.hashes
+        approver,
+        repair_drift=request.repair_drift,
+        minutes=request.minutes,
+        hashes=approver.hashes,
+        repaired_ids=approver.repaired_ids,
     )
 
-    with context.signals.deferred():
-        job = replace(context.job(), wait=request.wait)
-        results = deploy_stacks(job, stacks, options, progress=context.progress)
-        if not request.repair_drift:
-            results = (_add_repair_hint(row, approver.hashes.get(row.stack)) for row in results)
-        rows = report(context, results, "deploy", lambda row: row.stack in approver.shown_ids)
+    def finish_row(row: Row) -> Row:
+        if row.drift_checked is None:
+            row = _add_repair_hint(row, approver.hashes.get(row.stack))
+        if request.by_rule:
+            row = _leave_for_approval(row)
+        return row if context.args.values else without_values(row)
 
-    outcomes = {row.outcome for row in rows}
+    with context.signals.deferred():
+        wants_values = context.args.values or approver.may_show_values(stacks)
+        job = replace(context.job(), wait=request.wait, wants_values=wants_values)
+        job = job.for_deploys(max(1, min(request.parallel, len(stacks))))
+        with closing(deploy_stacks(job, stacks, options, progress=context.progress)) as results:
+            finished_rows = map(finish_row, results)
+            rows = report(
+                context, finished_rows, "deploy", lambda row: row.stack in approver.shown_ids
+            )
+
+    outcomes = {row.outcome for row in rows if row.outcome and not row.excused}
     if outcomes <= {"deployed", "in-sync"}:
         return Exit.DONE
     if approver.lacked_hash and outcomes.isdisjoint({"failed", "moved"}):
         return Exit.USAGE
     return Exit.FAILED
+
+
+def _check_request(request: Request) -> None:
+    is_given = {
+        "--hash": bool(request.hashes),
+        "--approved": request.approved_report is not None,
+        "--auto": request.by_rule,
+        "--repair-drift": request.repair_drift,
+        "--all": request.all_stacks,
+        "STACK": bool(request.names),
+    }
+    for first, second in _EXCLUSIVE_ARGUMENTS:
+        if is_given[first] and is_given[second]:
+            raise UsageProblem(f"{first} and {second} exclude each other: leave one out")
+
+    chooses_stacks = any(is_given[name] for name in ("STACK", "--all", "--approved", "--auto"))
+    if not chooses_stacks and not request.filters:
+        raise UsageProblem("name a STACK to deploy, or pass --all, --approved FILE or --auto")
+
+
+def _read_report(context: CommandContext, path: Path, stacks: Sequence[Stack]) -> "Approver":
+    approved = read_approved_report(path, context.project)
+    chosen_ids = {stack.id for stack in stacks}
+    left_ids = [stack_id for stack_id in approved.ids_without_hash if stack_id in chosen_ids]
+    if left_ids:
+        names = make_visible(join_names(left_ids, _MAX_LISTED_STACKS))
+        context.log.write(f"Not deployed, because the report has no hash for them: {names}.")
+    if chosen_ids.isdisjoint(approved.hashes):
+        context.log.write("The report approves nothing to deploy.")
+    return Approver(context, approved.hashes, approved.repaired_ids)
 
 
 def parse_hashes(
@@ -84,21 +169,21 @@ def parse_hashes(
     A value is ``ID=HASH``, or only ``HASH`` if there is one stack. Anything else raises
     ``UsageProblem``.
     """
-    stack_ids = [resolve_id(name) for name in names]
+    stack_ids = {resolve_id(name) for name in names}
     hashes: dict[str, str] = {}
     for value in values:
         # Split at the last `=`, because an id may contain one.
         name, separator, digest = value.rpartition("=")
-        if not _HASH.fullmatch(digest):
+        if not HASH.fullmatch(digest):
             raise UsageProblem(
                 "--hash expects the 16 hexadecimal characters that `preview` or `drift` showed"
             )
-        if not separator and len(set(stack_ids)) != 1:
+        if not separator and len(stack_ids) != 1:
             raise UsageProblem(
                 f"--hash {digest}: with several stacks, pass --hash ID=HASH for each one"
             )
 
-        stack_id = resolve_id(name) if separator else stack_ids[0]
+        stack_id = resolve_id(name) if separator else min(stack_ids)
         if stack_id not in stack_ids:
             raise UsageProblem(
                 f"--hash {make_visible(value)}: {make_visible(stack_id)} is not among the stacks "
@@ -120,6 +205,8 @@ class Approver:
     context: CommandContext
     hashes: dict[str, str]
     """The hashes from the command line, by stack id."""
+    repaired_ids: Collection[str] = ()
+    """The stacks whose hash includes a repair of drift."""
     shown_ids: set[str] = field(default_factory=set)
     """The stacks whose changes were shown at a prompt, so the report needn't repeat them."""
     lacked_hash: bool = False
@@ -143,6 +230,11 @@ class Approver:
             f"{command}"
         )
 
+    def may_show_values(self, stacks: Sequence[Stack]) -> bool:
+        """Check whether there may be a prompt, at which the user can ask for values."""
+        has_all_hashes = all(stack.id in self.hashes for stack in stacks)
+        return not (has_all_hashes or self.context.args.github or self._find_terminal() is None)
+
     def _find_terminal(self) -> Output | None:
         """Return the stream for the prompt. It is stdout only if the report there is text."""
         args = self.context.args
@@ -157,19 +249,43 @@ class Approver:
     def _ask(self, terminal: Output, row: Row) -> Decision:
         self.shown_ids.add(row.stack)
         with self.context.progress.paused():
-            terminal.lines(row_lines(row))
-            was_shown = terminal.stream_error is None
-            is_confirmed = was_shown and _confirm(terminal, f"Deploy {make_visible(row.stack)}?")
+            answer = self._show_and_ask(terminal, row)
 
         if interrupted_by() is not None:
             return Declined(INTERRUPTED)
-        if not is_confirmed:
+        if answer not in ("y", "yes"):
             return Declined("Nothing was deployed: the answer was no.")
         return Approved(row.hash or "")
 
+    def _show_and_ask(self, terminal: Output, row: Row) -> str:
+        shown_row = row if self.context.args.values else without_values(row)
+        offers_values = row.has_values and hides_values(shown_row)
+        terminal.lines(row_lines(shown_row, hint=PROMPT_HINT if offers_values else ""))
 
-def _confirm(terminal: Output, question: str) -> bool:
-    """Ask ``question``, and return whether the answer is yes."""
+        while terminal.stream_error is None:
+            answer = _prompt(terminal, f"Deploy {make_visible(row.stack)}?")
+            if answer not in ("v", "values") or not row.has_values:
+                return answer
+            terminal.lines(row_lines(row))
+        return ""
+
+
+class RuleApprover(Approver):
+    """Approves the rows that ``autoDeploy`` allows, and never asks."""
+
+    def __call__(self, row: Row) -> Decision:
+        if row.auto_deploy:
+            return Approved(row.hash or "")
+        if row.auto_deploy is None:
+            return Declined("Not deployed by rule: no `autoDeploy` applies to this stack.")
+        return Declined("Not deployed by rule.")
+
+    def may_show_values(self, stacks: Sequence[Stack]) -> bool:  # noqa: ARG002 - an override
+        return False
+
+
+def _prompt(terminal: Output, question: str) -> str:
+    """Ask ``question``, and return the answer in lower case. It is empty after a signal."""
     stdin = sys.stdin.fileno()
     # Discard what was typed before the question appeared.
     termios.tcflush(stdin, termios.TCIFLUSH)
@@ -180,9 +296,15 @@ def _confirm(terminal: Output, question: str) -> bool:
         readable, _, _ = select.select([stdin], [], [], _POLL_SECONDS)
         if readable:
             answer = os.read(stdin, _MAX_ANSWER_BYTES).decode("utf-8", "replace")
-            return answer.strip().lower() in {"y", "yes"}
+            return answer.strip().lower()
     terminal.text("\n")
-    return False
+    return ""
+
+
+def _leave_for_approval(row: Row) -> Row:
+    """Report a row that ``--auto`` leaves as a preview would, because leaving it is no failure."""
+    is_left = row.outcome == "refused" and row.reason is None and interrupted_by() is None
+    return replace(row, outcome=None) if is_left else row
 
 
 def _add_repair_hint(row: Row, approved_hash: str | None) -> Row:

@@ -1,8 +1,9 @@
 """Opens the repo that a command works on, and looks up the stacks that the user named."""
 
 import os
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING
 
@@ -10,8 +11,9 @@ from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.config import Config
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.config.file import CONFIG_NAMES
-from sluiceway.git_checkout import find_checkout_top
+from sluiceway.git_checkout import find_checkout_top, origin_name
 from sluiceway.job_log.log import JobLog, Level
+from sluiceway.model.globs import glob_matches
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_count, make_visible
 
@@ -33,7 +35,7 @@ class ConfigProblems(Exception):
             self.where = "the files of stacks that were found"
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Project:
     """A repo with a valid configuration."""
 
@@ -57,28 +59,41 @@ class Project:
             return "deploys: false"
         return "dashboard.readOnly" if self.config.dashboard.read_only else ""
 
+    @cached_property
+    def stacks_by_id(self) -> Mapping[str, Stack]:
+        return {stack.id: stack for stack in self.stacks}
+
+    def find_name(self) -> str:
+        """Return the repository's name, or else that of its git remote. It may be empty."""
+        if self.repository or self.replay:
+            return self.repository
+        top = find_checkout_top(self.root)
+        return origin_name(top) if top else ""
+
     def select_stacks(self, names: Sequence[str]) -> tuple[Stack, ...]:
-        """Return the named stacks, or all stacks. Raises ``UsageProblem`` for an unknown name."""
+        """Return the stacks with these ids or globs, or all. Raises ``UsageProblem`` for a miss."""
         if not names:
             return self.stacks
 
-        stacks_by_id = {stack.id: stack for stack in self.stacks}
-        selected = {}
+        selected: dict[str, Stack] = {}
         for name in names:
             stack_id = self.resolve_id(name)
-            if stack_id not in stacks_by_id:
+            if stack_id in self.stacks_by_id:
+                # A found stack that the user names must not be skipped, so it counts as declared.
+                selected[stack_id] = replace(self.stacks_by_id[stack_id], origin="entry")
+            elif "*" in name or "?" in name:
+                for stack in self._match_glob(name):
+                    selected.setdefault(stack.id, stack)
+            else:
                 raise UsageProblem(self._describe_unknown_stack(stack_id))
-            # A found stack that the user names must not be skipped, so it counts as declared.
-            selected[stack_id] = replace(stacks_by_id[stack_id], origin="entry")
         return tuple(selected.values())
 
     def resolve_id(self, name: str) -> str:
         """Return the id that ``name`` means. Shell completion may have added ``./`` or ``/``."""
         path, colon, stack_name = name.rpartition(":")
         candidates = (name, _normalize_path(name), _normalize_path(path) + colon + stack_name)
-        ids = {stack.id for stack in self.stacks}
         for candidate in candidates:
-            if candidate in ids or candidate in self.ignored:
+            if candidate in self.stacks_by_id or candidate in self.ignored:
                 return candidate
         return name
 
@@ -94,6 +109,17 @@ class Project:
         else:
             cause = "it declares none"
         return f"No stacks in {self.config.file}: {cause}."
+
+    def _match_glob(self, glob: str) -> list[Stack]:
+        glob = _normalize_path(glob)
+        matches = [stack for stack in self.stacks if glob_matches(glob, stack.id)]
+        if matches:
+            return matches
+
+        problem = f"no stack matches {make_visible(glob)}"
+        if any(glob_matches(f"**/{glob}", stack_id) for stack_id in self.stacks_by_id):
+            raise UsageProblem(f"{problem}; did you mean {make_visible(f'**/{glob}')}?")
+        raise UsageProblem(f"{problem}; `sluiceway stacks` lists their ids")
 
     def _describe_missing_config(self) -> str:
         if self.remarks:
@@ -148,6 +174,9 @@ def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) 
         repository = args.environ.get("GITHUB_REPOSITORY", "")
 
     discovered = discover(root, wanted=names)
+    # A destroy has to see all living stacks, including those that only a search finds.
+    if names and isinstance(discovered, Discovered) and _has_destroy(discovered):
+        discovered = discover(root)
     if not isinstance(discovered, Discovered):
         raise ConfigProblems(discovered)
 
@@ -174,6 +203,10 @@ def annotate_problems(
     for problem in problems:
         message = f"{problem.key}: {problem.problem}" if problem.key else problem.problem
         log.annotate(level, message, _to_workspace_path(args, problem.file), problem.line or None)
+
+
+def _has_destroy(discovered: Discovered) -> bool:
+    return any(stack.destroy for stack in discovered.stacks)
 
 
 def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":

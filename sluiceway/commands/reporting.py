@@ -17,7 +17,7 @@ from sluiceway.model.rows import Row
 from sluiceway.model.shared_objects import build_sharing_notes, replace_sharing_note
 from sluiceway.model.text import format_count, make_visible
 from sluiceway.reports.lines import Line, as_text
-from sluiceway.reports.text import block_lines, closing_lines, late_note_lines
+from sluiceway.reports.text import FLAG_HINT, block_lines, closing_lines, late_note_lines
 from sluiceway.reports.view import describe_losses
 
 MAX_SUMMARY_BYTES = 1024 * 1024
@@ -49,7 +49,8 @@ def report(  # noqa: PLR0913 - the last three are optional
     new_rows = [_add_sharing_note(row, sharing_notes) for row in new_rows]
 
     options = args.options_to_repeat
-    render = partial(_render, command=command, options=options, strict=strict)
+    repository = context.project.find_name()
+    render = partial(_render, command=command, options=options, strict=strict, repository=repository)
     if is_text:
         _write_lines(context, [*late_note_lines(sharing_notes), *closing_lines(new_rows, options)])
     else:
@@ -108,9 +109,15 @@ def _stream_rows(
             collected.append(row)
             yield row, was_shown(row)
 
-    for block in block_lines(collect_rows()):
+    for block in block_lines(collect_rows(), hint=FLAG_HINT if _offers_values(context) else ""):
         _write_lines(context, block)
     return collected
+
+
+def _offers_values(context: CommandContext) -> bool:
+    args = context.args
+    is_typed_command = not (args.github or args.by_tick or args.in_demo)
+    return is_typed_command and not args.values and context.output.stream.isatty()
 
 
 def _write_lines(context: CommandContext, lines: Iterable[Line]) -> None:
@@ -124,13 +131,14 @@ def _add_sharing_note(row: Row, notes_by_stack: Mapping[str, str]) -> Row:
     return replace(row, notes=replace_sharing_note(row.notes, notes_by_stack[row.stack]))
 
 
-def _render(
+def _render(  # noqa: PLR0913 - all but two are options
     rows: Sequence[Row],
     report_format: Format,
     *,
     command: str,
     options: Sequence[str] | None,
     strict: bool,
+    repository: str,
 ) -> str:
     if report_format is Format.TEXT:
         blocks = block_lines((row, False) for row in rows)
@@ -139,7 +147,7 @@ def _render(
     if report_format is Format.JSON:
         from sluiceway.reports import json  # noqa: PLC0415 - text doesn't need it
 
-        return json.to_json(json.rows_document(rows))
+        return json.to_json(json.rows_document(rows, repository))
 
     from sluiceway.reports import html, junit, markdown  # noqa: PLC0415 - nor does JSON need these
 

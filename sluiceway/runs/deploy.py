@@ -4,7 +4,7 @@ A deploy previews the stack again and keeps the adapter's plan. It applies that 
 fresh row has the approved hash, so what is deployed is exactly what was reviewed.
 """
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Generator, Mapping, Sequence
 from contextlib import AbstractContextManager, ExitStack
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -94,7 +94,7 @@ class DeployOptions:
 
 def deploy_stacks(
     job: Job, stacks: Sequence[Stack], options: DeployOptions, *, progress: Observer = NO_OBSERVER
-) -> Iterator[Row]:
+) -> Generator[Row, None, None]:
     """Deploy up to ``job.parallel`` stacks at a time, and yield each row when its deploy ends.
 
     A stack starts when those before it in ``dependsOn`` order are done. If one of them was not
@@ -182,7 +182,7 @@ class _DeploySeries:
 
         if row.outcome == "deployed":
             self._has_deployed = True
-        elif row.outcome != "in-sync":
+        elif row.state != "in-sync" or row.outcome == "failed":
             self._blockers[stack.id] = row
         return excuse_discovered_stack(row, stack) if row.state == "preview-failed" else row
 

@@ -92,17 +92,17 @@ class Terminal:
     patch: pytest.MonkeyPatch
 
     def types(self, text: str, *, before: str = "") -> None:
-        """Answer with ``text`` once the prompt appears; ``before`` is typed now."""
+        """Answer each prompt with a line of ``text``; ``before`` is typed now."""
         # Here and not in the fixture: between the two, pytest puts its own stdin back.
         self.patch.setattr(sys, "stdin", self.stdin)
         for stream in (sys.stdout, sys.stderr):
             self.patch.setattr(stream, "isatty", lambda: True)
         os.write(self.master, before.encode())
-        pending_input = [text.encode()]
+        pending_input = text.encode().splitlines(keepends=True)
 
         def select_with_answer(*arguments: Any) -> Any:
             if pending_input:
-                os.write(self.master, pending_input.pop())
+                os.write(self.master, pending_input.pop(0))
             return select.select(*arguments)
 
         self.patch.setattr(deploy, "select", SimpleNamespace(select=select_with_answer))

@@ -2,7 +2,6 @@
 
 import json
 import os
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -11,7 +10,7 @@ import pytest
 from tests.github_actions.action import ROOT
 from tests.github_actions.workflow import read_workflow
 
-pytestmark = [pytest.mark.live, pytest.mark.skipif(not shutil.which("jq"), reason="NOT run: jq is not on PATH")]
+pytestmark = pytest.mark.live
 
 
 @pytest.mark.parametrize(
