@@ -1,17 +1,21 @@
 """Loads the env files of stacks. It decrypts those that SOPS encrypted, and masks their values."""
 
+import re
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from pathlib import Path
 
 from sluiceway.adapters.decryption import decrypt_with
+from sluiceway.adapters.encrypted_files import read_if_encrypted
 from sluiceway.adapters.errors import StepFailed, returns_failure
 from sluiceway.job_log.masking import HiddenValue, Masker
 from sluiceway.model.reasons import Reason
+from sluiceway.model.settings import DecryptedValue
 from sluiceway.processes import Runner
 from sluiceway.processes.env_files import EnvFileProblem, Variables, parse_env, read_env_file
 
+_UNENCRYPTED_VARIABLE = re.compile(r"^(?:export )?(\w+)=(?!ENC\[)", re.MULTILINE)
 _DESTINATION_VARIABLES = ("HELM_KUBECONTEXT", "TF_WORKSPACE")
 """Rows show where a stack deploys to, so these values of an env file are not masked."""
 
@@ -44,16 +48,18 @@ class EnvFileLoader:
             plain_text = decrypt_with(runner, self.root / name, self.root, self.masker.add)
 
         content = parse_env(plain_text)
-        if isinstance(content, Variables):
-            # SOPS knows nothing of quotes, escapes and comments, so the parsed values may differ.
-            # Here a `TF_VAR_` is a real secret too.
-            self.masker.add(map(str, _values_to_mask(content)))
+        if isinstance(content, EnvFileProblem):
+            return content
+
+        ciphertext = read_if_encrypted(self.root / name, self.root)
+        for variable in content.keys() - _UNENCRYPTED_VARIABLE.findall(ciphertext):
+            content[variable] = DecryptedValue(content[variable])
         return content
 
 
 def _values_to_mask(file_variables: Mapping[str, str]) -> Iterator[str]:
     for name, value in file_variables.items():
-        if name.startswith("TF_VAR_"):
+        if name.startswith("TF_VAR_") and not isinstance(value, DecryptedValue):
             # A root module's variable may be part of a resource's address. The adapter adds the
             # sensitive ones as real secrets.
             yield HiddenValue(value)

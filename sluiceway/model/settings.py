@@ -53,6 +53,12 @@ class Outputs:
     """The outputs that the code declares, if that can be read without a preview."""
 
 
+class DecryptedValue(str):
+    """The value of a variable that was encrypted in its env file. For ``set``, it is a secret."""
+
+    __slots__ = ()
+
+
 def list_sources(settings: Iterable[Setting]) -> tuple[str, ...]:
     """Return the ids of the stacks whose outputs the settings read."""
     return tuple(dict.fromkeys(setting.stack for setting in settings if setting.stack))

@@ -11,7 +11,7 @@ from sluiceway.adapters.errors import StepFailed, returns_failure
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import AwaitedOutput
-from sluiceway.model.settings import Outputs, Setting, SettingValue
+from sluiceway.model.settings import DecryptedValue, Outputs, Setting, SettingValue
 from sluiceway.model.text import join_names
 from sluiceway.processes.environment import is_own_secret
 from sluiceway.runs.outputs import Forecast
@@ -87,7 +87,8 @@ def _resolve_setting(
     setting: Setting, environment: Mapping[str, str], sources: Sources, resolution: Resolution
 ) -> SettingValue | None:
     if setting.env:
-        return SettingValue(_read_variable(setting, environment), setting.is_secret)
+        value = _read_variable(setting, environment)
+        return SettingValue(str(value), setting.is_secret or isinstance(value, DecryptedValue))
     if setting.stack:
         return _resolve_output(setting, sources, resolution)
     return SettingValue(setting.literal, setting.is_secret, is_literal=True)
