@@ -21,7 +21,6 @@ from sluiceway.job_log.masking import Masker
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.model.rows import Row
-from sluiceway.model.settings import list_sources
 from sluiceway.model.show_values import ShowValues
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.processes import Runner
@@ -284,7 +283,7 @@ class _Format1Masker(Masker):
 
 def _sort_for_playing(job: Job, stacks: Sequence[Stack]) -> Sequence[Stack]:
     """Keep the order of ids, which existing snapshots have, unless a result depends on the order."""
-    if any(stack.destroy or list_sources(stack.settings) for stack in stacks):
+    if any(stack.destroy or stack.source_ids for stack in stacks):
         return job.graph.sort(stacks)
     return stacks
 

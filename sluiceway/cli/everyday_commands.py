@@ -31,13 +31,17 @@ Stack = Annotated[
 OptionalStacks = Annotated[
     list[str] | None,
     typer.Argument(
-        metavar="STACK...", help="Ids of stacks, or globs of ids. [default: all]", autocompletion=_complete_stack_id
+        metavar="STACK...",
+        help="Ids of stacks, or globs of ids. [default: all]",
+        autocompletion=_complete_stack_id,
     ),
 ]
 DeployedStacks = Annotated[
     list[str] | None,
     typer.Argument(
-        metavar="STACK...", help="Ids of stacks, or globs of ids.", autocompletion=_complete_stack_id
+        metavar="STACK...",
+        help="Ids of stacks, or globs of ids.",
+        autocompletion=_complete_stack_id,
     ),
 ]
 Targets = Annotated[
@@ -49,7 +53,8 @@ ChangedSince = Annotated[
     typer.Option(metavar="REF", help="Only the stacks affected by changes since this git ref."),
 ]
 Values = Annotated[
-    bool, typer.Option("--values", help="Show all values that are not secret. The hash is the same.")
+    bool,
+    typer.Option("--values", help="Show all values that are not secret. The hash is the same."),
 ]
 Parallel = Annotated[
     int, typer.Option(min=1, metavar="N", help="How many independent stacks to deploy at once.")
@@ -128,7 +133,14 @@ def stacks(args: Arguments, output: "Output") -> int:
     "sluiceway preview --exit-code --quiet",
 )
 def preview(  # noqa: PLR0913 - each parameter is an option
-    args: Arguments, output: "Output", stacks: OptionalStacks = None, *, target: Targets = None, changed_since: ChangedSince = None, values: Values = False, exit_code: ExitCode = False,
+    args: Arguments,
+    output: "Output",
+    stacks: OptionalStacks = None,
+    *,
+    target: Targets = None,
+    changed_since: ChangedSince = None,
+    values: Values = False,
+    exit_code: ExitCode = False,
 ) -> int:
     """Show what a deploy would change now.
 
@@ -139,12 +151,21 @@ def preview(  # noqa: PLR0913 - each parameter is an option
 
     args = replace(args, values=values)
     filters = Filters(tuple(target or ()), changed_since)
-    return preview.run(args, output, stacks or [], drift=False, exit_code=exit_code, filters=filters)
+    return preview.run(
+        args, output, stacks or [], drift=False, exit_code=exit_code, filters=filters
+    )
 
 
 @command("sluiceway drift", "sluiceway drift web --format json | jq '.stacks[].drift'")
 def drift(  # noqa: PLR0913 - each parameter is an option
-    args: Arguments, output: "Output", stacks: OptionalStacks = None, *, target: Targets = None, changed_since: ChangedSince = None, values: Values = False, exit_code: ExitCode = False,
+    args: Arguments,
+    output: "Output",
+    stacks: OptionalStacks = None,
+    *,
+    target: Targets = None,
+    changed_since: ChangedSince = None,
+    values: Values = False,
+    exit_code: ExitCode = False,
 ) -> int:
     """Show what changed outside the code, and who did it.
 

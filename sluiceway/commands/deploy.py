@@ -17,8 +17,8 @@ from sluiceway.commands.reporting import report
 from sluiceway.commands.selection import NO_FILTERS, Filters, choose_stacks
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
-from sluiceway.model.value_lines import hides_values, without_values
 from sluiceway.model.text import join_names, make_visible
+from sluiceway.model.value_lines import hides_values, without_values
 from sluiceway.processes import interrupted_by
 from sluiceway.reports.text import PROMPT_HINT, row_lines
 from sluiceway.reports.view import deploy_command
@@ -68,7 +68,9 @@ def run(args: Arguments, output: Output, request: Request) -> int:
     """Deploy the stacks in the order of ``dependsOn``, and report the outcome of each."""
     _check_request(request)
     # A report may name any stack.
-    needed_names = request.filters.list_needed_stacks(() if request.approved_report else request.names)
+    needed_names = request.filters.list_needed_stacks(
+        () if request.approved_report else request.names
+    )
     with open_context(args, output, "deploy", needed_names) as context:
         stacks = choose_stacks(context, request.names, request.filters)
         if request.approved_report is not None:

@@ -11,7 +11,13 @@ from sluiceway.runs.preview import preview_stacks
 
 
 def run(  # noqa: PLR0913 - the last three are options
-    args: Arguments, output: Output, names: Sequence[str], *, drift: bool, exit_code: bool, filters: Filters = NO_FILTERS,
+    args: Arguments,
+    output: Output,
+    names: Sequence[str],
+    *,
+    drift: bool,
+    exit_code: bool,
+    filters: Filters = NO_FILTERS,
 ) -> int:
     """Report a row for each stack in ``names``, or for all stacks if ``names`` is empty.
 

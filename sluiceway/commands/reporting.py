@@ -50,7 +50,9 @@ def report(  # noqa: PLR0913 - the last three are optional
 
     options = args.options_to_repeat
     repository = context.project.find_name()
-    render = partial(_render, command=command, options=options, strict=strict, repository=repository)
+    render = partial(
+        _render, command=command, options=options, strict=strict, repository=repository
+    )
     if is_text:
         _write_lines(context, [*late_note_lines(sharing_notes), *closing_lines(new_rows, options)])
     else:

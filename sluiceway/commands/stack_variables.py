@@ -11,9 +11,9 @@ from sluiceway.adapters.encrypted_files import read_if_encrypted
 from sluiceway.adapters.errors import StepFailed, returns_failure
 from sluiceway.job_log.masking import HiddenValue, Masker
 from sluiceway.model.reasons import Reason
-from sluiceway.model.settings import DecryptedValue
 from sluiceway.processes import Runner
 from sluiceway.processes.env_files import EnvFileProblem, Variables, parse_env, read_env_file
+from sluiceway.processes.environment import DecryptedValue
 
 _UNENCRYPTED_VARIABLE = re.compile(r"^(?:export )?(\w+)=(?!ENC\[)", re.MULTILINE)
 _DESTINATION_VARIABLES = ("HELM_KUBECONTEXT", "TF_WORKSPACE")

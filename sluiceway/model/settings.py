@@ -1,6 +1,6 @@
 """Values that go into a stack with ``set``, and outputs that come out of one."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -51,14 +51,3 @@ class Outputs:
     """False if the stack has no state yet, or an empty one."""
     declared: frozenset[str] | None = None
     """The outputs that the code declares, if that can be read without a preview."""
-
-
-class DecryptedValue(str):
-    """The value of a variable that was encrypted in its env file. For ``set``, it is a secret."""
-
-    __slots__ = ()
-
-
-def list_sources(settings: Iterable[Setting]) -> tuple[str, ...]:
-    """Return the ids of the stacks whose outputs the settings read."""
-    return tuple(dict.fromkeys(setting.stack for setting in settings if setting.stack))

@@ -71,6 +71,11 @@ class Stack:
     """The ``path`` of its entry, if that is a glob. Such an entry can't have ``unprotect``."""
 
     @property
+    def source_ids(self) -> tuple[str, ...]:
+        """The stacks whose outputs ``set`` reads."""
+        return tuple(dict.fromkeys(setting.stack for setting in self.settings if setting.stack))
+
+    @property
     def env_files(self) -> tuple[str, ...]:
         """The target's env file and the stack's own, in the order in which they apply."""
         return tuple(file for file in (self.target_env_file, self.env_file) if file)

@@ -48,6 +48,12 @@ _CURRENT_DIRECTORY = Path()
 _NO_VARIABLES: Mapping[str, str] = MappingProxyType({})
 
 
+class DecryptedValue(str):
+    """The value of a variable that was encrypted in its env file. For ``set``, it is a secret."""
+
+    __slots__ = ()
+
+
 def tool_environment(
     environ: Mapping[str, str],
     extra: Mapping[str, str] = _NO_VARIABLES,

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from graphlib import TopologicalSorter
 
 from sluiceway.model.order import sort_by_code_unit
-from sluiceway.model.settings import list_sources
 from sluiceway.model.stacks import Stack
 
 
@@ -77,7 +76,7 @@ def find_readers(source_ids: Iterable[str], all_stacks: Iterable[Stack]) -> froz
     """Return the stacks that read outputs of the sources, directly or through other stacks."""
     readers: dict[str, list[str]] = {}
     for stack in all_stacks:
-        for source_id in list_sources(stack.settings):
+        for source_id in stack.source_ids:
             readers.setdefault(source_id, []).append(stack.id)
     return _find_reachable(readers, source_ids)
 

@@ -325,7 +325,13 @@ class Job:
     def _read_outputs_from_state(self, stack_id: str) -> Outputs | Failure:
         source = self.stacks_by_id.get(stack_id)
         if source is None or not self.may_read_outputs(source):
-            return Failure(Reason("preparation-failed", "That stack is left out of this job"))
+            return Failure(
+                Reason(
+                    "preparation-failed",
+                    "That stack is left out of this job",
+                    "Preview both stacks in a job that may run their tools.",
+                )
+            )
         blocker = self.find_blocker(source)
         if blocker is not None:
             return blocker

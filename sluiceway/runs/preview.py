@@ -23,7 +23,6 @@ from sluiceway.model.results import CannotCheck, DriftFound, Failure
 from sluiceway.model.rows import Row, State
 from sluiceway.model.rules import apply_rules
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
-from sluiceway.model.settings import list_sources
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.destroy import review_destroy
 from sluiceway.runs.job import Job, Settings, unsupported_key_failure
@@ -86,7 +85,7 @@ def preview_stacks(
         progress.end(stack, row)
         return row
 
-    sources = {stack.id: list_sources(stack.settings) for stack in ordered}
+    sources = {stack.id: stack.source_ids for stack in ordered}
     early_rows: dict[str, Row] = {}
     with closing(run_when_ready(ordered, sources, preview_with_progress, workers)) as rows:
         for stack in ordered:
@@ -243,6 +242,7 @@ def build_failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> 
         notes=failure.notes,
         reason=None if failure.waits_for else failure.reason,
         waits_for=failure.waits_for,
+        target_name=stack.target,
         destroys=stack.destroy,
     )
 
@@ -266,6 +266,7 @@ def _build_row(stack: Stack, preview: Preview) -> Row:
         running=preview.running,
         changed_outputs=preview.changed_outputs,
         destroys=stack.destroy,
+        target_name=stack.target,
         facts=preview.facts,
     )
 

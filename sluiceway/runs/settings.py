@@ -11,9 +11,9 @@ from sluiceway.adapters.errors import StepFailed, returns_failure
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import AwaitedOutput
-from sluiceway.model.settings import DecryptedValue, Outputs, Setting, SettingValue
+from sluiceway.model.settings import Outputs, Setting, SettingValue
 from sluiceway.model.text import join_names
-from sluiceway.processes.environment import is_own_secret
+from sluiceway.processes.environment import DecryptedValue, is_own_secret
 from sluiceway.runs.outputs import Forecast
 
 SOURCE_UNREADABLE = "source-unreadable"

@@ -121,7 +121,11 @@ OUTPUT = Change("output.host", "output", "host", "update")
         (NAMED, AutoDeployRule(("update",), paths=("containers[web].image",)), True),
         (NAMED, AutoDeployRule(("update",), paths=("containers[proxy].image",)), False),
         (COMPUTED, AutoDeployRule(("update",), paths=(IMAGE_KEY,)), True),
-        (replace(COMPUTED, computed_keys=(), deferred_keys=("arn",)), AutoDeployRule(("update",), paths=(IMAGE_KEY,)), False),
+        (
+            replace(COMPUTED, computed_keys=(), deferred_keys=("arn",)),
+            AutoDeployRule(("update",), paths=(IMAGE_KEY,)),
+            False,
+        ),
         (replace(COMPUTED, changed_keys=("arn",)), AutoDeployRule(("update",), paths=(IMAGE_KEY,)), False),
         (OUTPUT, AutoDeployRule(("update",)), False),
         (OUTPUT, AutoDeployRule(("update",), "output", ("*",)), False),

@@ -181,7 +181,7 @@ def test_every_field_is_stored_except_those_with_values() -> None:
     models = [model for model in Stored.__subclasses__() if is_dataclass(getattr(model, "target", None))]
     omitted = {field.name for model in models for field in fields(model.target) if field.name not in model.model_fields}
     assert "sides" in omitted
-    assert omitted <= {"sides", "value_lines", "has_values"}
+    assert omitted <= {"sides", "value_lines", "has_values", "facts", "covers_values"}
 
 
 def test_seconds_may_be_whole() -> None:
