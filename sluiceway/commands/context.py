@@ -52,7 +52,7 @@ def open_context(
     with handle_signals(github=args.github) as signals:
         project = open_project(args, command, names)
         if args.values:
-            _require_values_allowed(args)
+            _require_values_allowed(args, project)
         disable_core_dumps()
         remove_abandoned_directories()
 
@@ -232,10 +232,10 @@ def missing_answer_reason() -> Reason:
     )
 
 
-def _require_values_allowed(args: Arguments) -> None:
+def _require_values_allowed(args: Arguments, project: Project) -> None:
     from sluiceway.commands.github_run import require_values_allowed  # noqa: PLC0415 - rarely used
 
-    require_values_allowed(args, allow_internal=False)
+    require_values_allowed(args, allow_internal=project.config.scan.values == "internal")
 
 
 def _can_animate_progress(args: Arguments) -> bool:

@@ -8,7 +8,7 @@ from sluiceway.model.changes import Change
 from sluiceway.model.facts import Facts
 from sluiceway.model.globs import name_matches
 from sluiceway.model.rows import Row
-from sluiceway.model.stacks import Rules
+from sluiceway.model.stacks import Rules, Stack
 from sluiceway.model.text import join_names
 
 _MAX_DESCRIBED_LOSSES = 5
@@ -22,8 +22,9 @@ class _Loss(NamedTuple):
     description: str
 
 
-def explain_protected_losses(row: Row, rules: Rules) -> str:
+def explain_protected_losses(row: Row, stack: Stack) -> str:
     """Return a note that names what ``protect`` forbids and how to allow it, or an empty string."""
+    rules = stack.rules
     if not rules.protect:
         return ""
     facts = row.facts or _NO_FACTS
@@ -34,9 +35,12 @@ def explain_protected_losses(row: Row, rules: Rules) -> str:
     described = join_names([loss.description for loss in losses], _MAX_DESCRIBED_LOSSES)
     addresses = list(dict.fromkeys(loss.address for loss in losses))
     suggested = json.dumps(addresses[:_MAX_SUGGESTED_ADDRESSES], ensure_ascii=False)
+    if stack.target:
+        suggested = f"{{{json.dumps(stack.target)}: {suggested}}}"
+    entry = "a new entry for this stack alone" if stack.path_glob else "the stack's entry"
     note = (
         f"Protected: a deploy would {described}. If that is intended, add "
-        f"`unprotect: {suggested}` to the stack's entry."
+        f"`unprotect: {suggested}` to {entry}."
     )
     if len(addresses) > _MAX_SUGGESTED_ADDRESSES:
         note += f" The next preview lists more of the {len(addresses)} addresses."

@@ -34,7 +34,7 @@ def apply_rules(row: Row, stack: Stack, *, deploys_disabled_by: str = "") -> Row
     if row.state in ("preview-failed", "waiting"):
         return row
 
-    if losses := explain_protected_losses(row, rules):
+    if losses := explain_protected_losses(row, stack):
         row = block_row(row, "protect", losses) if row.has_work else row
     if stale := explain_stale_unprotect(row, rules):
         row = _add_note(row, Note(stale, STALE_UNPROTECT))

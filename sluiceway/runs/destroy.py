@@ -14,13 +14,13 @@ from sluiceway.model.stacks import Stack
 from sluiceway.model.text import join_names
 from sluiceway.runs.job import Job
 
-_NOTHING_LEFT = "Nothing is left of this stack, so its entry can go from sluiceway.yaml."
-
 
 def review_destroy(job: Job, stack: Stack, row: Row) -> Row:
     """Block the row of a destroy that could harm a living stack, or say that nothing is left."""
     if not row.has_work:
-        return replace(row, notes=(*row.notes, Note(_NOTHING_LEFT, RETIRED)))
+        entry = f"its entry for the target {stack.target}" if stack.target else "its entry"
+        note = Note(f"Nothing is left of this stack, so {entry} can go.", RETIRED)
+        return replace(row, notes=(*row.notes, note))
 
     for objection in (*_find_living_dependents(job, stack), *_find_shared_stores(job, stack)):
         row = block_row(row, "destroy", f"It can't be destroyed: {objection}")

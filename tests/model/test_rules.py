@@ -95,6 +95,11 @@ def test_protect_lets_other_rows_pass(row: Row, glob: str) -> None:
     assert judge(row, protect=(glob,)) == row
 
 
+def test_suggested_line_names_the_target() -> None:
+    row = apply_rules(make_row(CLAIM), Stack("app:prod", "app", "fake", target="prod", rules=Rules(protect=("*",))))
+    assert read_suggestion(row) == {"unprotect": {"prod": [CLAIM.address]}}
+
+
 def test_unprotecting_a_namespace_leaves_its_contents_protected() -> None:
     row = judge(make_row(NAMESPACE, facts=CONTENTS), protect=("*",), unprotect=(NAMESPACE.address,))
     assert read_suggestion(row) == {"unprotect": [CLAIM.address]}
