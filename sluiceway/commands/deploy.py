@@ -79,7 +79,9 @@ def run(args: Arguments, output: Output, request: Request) -> int:
         elif request.by_rule:
             approver = RuleApprover(context, hashes={})
         else:
-            stack_ids = [stack.id for stack in stacks]
+            # If nothing has changed, the hashes are not needed, but they are no mistake.
+            hashed_stacks = stacks or context.project.select_stacks(request.names)
+            stack_ids = [stack.id for stack in hashed_stacks]
             hashes = parse_hashes(request.hashes, stack_ids, context.project.resolve_id)
             approver = Approver(context, hashes)
 

@@ -573,10 +573,10 @@ problems:
       net/main.tf: "terraform {\n  backend \"s3\" {}\n}\n"
 
 unseen: # messages that no case can produce, with the reason
-  - "is not supported for" # only for an adapter of another package
-  - "passes more than" # needs 200,000 directories
-  - "passes a directory that can't be read" # root can read every directory
-  - "so its spelling is lost" # tests/config/test_expansion.py
+  "is not supported for": only for an adapter of another package
+  "passes more than": needs 200,000 directories
+  "passes a directory that can't be read": root can read every directory
+  "so its spelling is lost": tests/config/test_expansion.py
   "the others were not searched": it takes 200,000 directories
   "such as a terminal colour code": only for manifests; sluiceway.yaml is rejected before it is parsed
   "it has no default": every key has a description
@@ -584,8 +584,19 @@ unseen: # messages that no case can produce, with the reason
 
 refusals:
   - typed: preview wbe
+  - typed: preview db*
+  - typed: preview --target prod
+  - typed: deploy
+  - typed: deploy web --all
+  - typed: deploy --approved nowhere.json
+  - typed: deploy --approved sluiceway.yaml
   - typed: deploy web --hash 1
-  - typed: deploy web old --hash 0123456789abcdef
+  - typed: deploy web* --hash 0123456789abcdef
+    files: &targets
+      sluiceway.yaml: "targets: {dev: {}, prod: {}}\nstacks:\n- {path: web, tool: kubectl, targets: [dev, prod]}\n"
+  - {typed: diff web*, files: *targets}
+  - {typed: "preview web:dev --target prod", files: *targets}
+  - typed: deploy old
   - typed: deploy web --hash db=0123456789abcdef
   - typed: deploy web --hash 0123456789abcdef --hash fedcba9876543210
   - typed: preview

@@ -222,7 +222,7 @@ def format_refusals() -> str:
         words = case["typed"].split()
         values = case.get("environment", {})
         with patch.dict(os.environ, values):
-            printed = typed(words, REPO)
+            printed = typed(words, REPO | case.get("files", {}))
         before = "".join(f"{name}={value} " for name, value in values.items())
         parts.append(f"$ {before}sluiceway {case['typed']}\n{printed}")
     return f"```text\n{_require_examples(refusals(), ''.join(parts))}```\n"
