@@ -1,5 +1,7 @@
 """Finds the part in which two strings differ, so that it is highlighted and never cut off."""
 
+from itertools import takewhile
+
 _CHUNK = 256
 _MAX_WORD_LENGTH = 20
 
@@ -29,4 +31,6 @@ def _count_common_start(old: str, new: str) -> int:
 
 
 def _count_word_characters(text: str) -> int:
-    return next((index for index, char in enumerate(text) if not char.isalnum()), len(text))
+    """Count to the end of a word or a version. In a longer run, any place is as good."""
+    length = len(list(takewhile(lambda char: char.isalnum() or char == ".", text)))
+    return length if length < _MAX_WORD_LENGTH else 0

@@ -99,7 +99,7 @@ def change_lines(change: Change, *, legacy: bool = False) -> list[FieldLine]:
     lines = _describe_values(change, computed_keys) + _describe_paths(change, computed_keys)
     if not legacy:
         lines.sort(key=lambda line: _FORCES_REPLACE not in line.remarks)
-    lines = _shorten_paths(_collapse_descriptions(lines))
+    lines = _shorten_paths(_collapse_descriptions(lines, has_values=bool(change.value_lines)))
     if computed_keys:
         count = format_count(len(computed_keys), "computed attribute")
         lines.append(FieldLine("", word=f"{count}, known after the deploy"))
@@ -378,13 +378,14 @@ def _drifted_field_lines(
     return _shorten_paths([*(_value_line(value, is_drift=True) for value in values), *other_lines])
 
 
-def _collapse_descriptions(lines: list[FieldLine]) -> list[FieldLine]:
+def _collapse_descriptions(lines: list[FieldLine], *, has_values: bool) -> list[FieldLine]:
     """Replace the descriptions in a CRD with a count. A new release can change thousands."""
-    other_lines = [
-        line
-        for line in lines
-        if line.value or line.remarks or not _CRD_DESCRIPTION.fullmatch(line.name)
-    ]
+    other_lines = []
+    for line in lines:
+        # A value that `showValues` lists was asked for by name, unlike those of `--values`.
+        stands_out = not has_values and (line.value or line.remarks)
+        if stands_out or not _CRD_DESCRIPTION.fullmatch(line.name):
+            other_lines.append(line)
     descriptions = len(lines) - len(other_lines)
     if descriptions <= _MAX_DESCRIPTION_LINES:
         return lines

@@ -18,7 +18,7 @@ VALUE_REMARKS: Final[dict[ValueRemark, str]] = {
     "comments": "its comments change too",
 }
 
-_MAX_INLINE_LENGTH = 64
+_MAX_INLINE_LENGTH = 56
 """Two values that are longer together go below each other, where they can be compared."""
 _MAX_EXCERPT_LENGTH = 40
 _NOTHING = "(none)"

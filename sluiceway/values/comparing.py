@@ -11,7 +11,7 @@ from typing import Any
 from sluiceway.model.changes import EditOp, ValueLine, ValueRemark
 from sluiceway.model.paths import ItemName, Path, Segment, write_path
 from sluiceway.model.sides import MISSING, FieldSides
-from sluiceway.model.value_lines import DIGEST, DIGEST_CHANGES, FOLD_SIGN, HIDDEN, SECRET
+from sluiceway.model.value_lines import DIGEST, DIGEST_CHANGES, FOLD_SIGN, HIDDEN, NOT_KNOWN, SECRET
 from sluiceway.values.documents import list_comments
 from sluiceway.values.nodes import NULL, Document, Withheld, count_secret_references, identify
 from sluiceway.values.pairing import find_item_names, is_set, pair_items
@@ -94,6 +94,8 @@ class Comparer:
             new_segments = [self._redact_segment(ItemName(name)) for name in new_names]
         else:
             pairs = pair_items(old, new)
+            # The pairs are a guess, so any old item may be what a secret item replaces.
+            hides_old = hides_old or self._redactor.holds_secret([old, new])
 
         is_unordered = is_set(old, new)
         if is_unordered:
@@ -172,7 +174,8 @@ class Comparer:
             return self._describe_text_change(line, old_text, new_text, hides_old=hides_old)
 
         # Here an old string has no new string that takes its place.
-        is_removed = not isinstance(new, Withheld) and _has_strings(old)
+        is_deferred = isinstance(new, Withheld) and new.label == NOT_KNOWN
+        is_removed = _has_strings(old) and not is_deferred
         old_writer = Writer(redactor, hides_old or (is_removed and self._hides_removed()))
         return _describe_replacement(line, (old_writer, old), (self._writer, new))
 

@@ -147,6 +147,7 @@ YESTERDAY = {
     "a document": (json.dumps({"a": OLD, "b": 1}), json.dumps({"a": "none", "b": SECRET})),
     "a variable": (f"login {OLD}", "login $(LOGIN)"),
     "a reference": ({"value": OLD}, {"valueFrom": {"secretKeyRef": {"name": "db"}}}),
+    "an item that shifts": (["-a", OLD, "-b"], ["-a", "plain", "-b", SECRET]),
     "an item of a set": (Unordered([OLD, "a", "b"]), Unordered([SECRET, "c"])),
 }
 
