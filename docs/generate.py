@@ -8,7 +8,7 @@ It fills the space between ``<!-- generated: WHAT -->`` and ``<!-- /generated --
 - ``shared``, ``command NAME``: options and help from the command line
 - ``fields OBJECT``: one object of the JSON output
 - ``api MODULE``: a module's public names
-- ``screen RECORDING COMMAND STACK``: what the command prints on that recording
+- ``screen RECORDING COMMAND STACK [--values]``: what the command prints on that recording
 - ``picture NAME FOLDER``: a link to a picture, which is drawn into ``docs/screens/``
 - ``problems``: what ``check`` says of ``problems.yaml``
 - ``file PATH``, ``versions``: a file of the repo, and the versions in ``scenarios/versions.yaml``
@@ -181,10 +181,10 @@ def _sharing(name: str) -> str:
     return f"Shared options: all but {', '.join(missing)}." if missing else "Shared options: all."
 
 
-def screen(recording: str, act: str, stack: str) -> str:
+def screen(recording: str, act: str, stack: str, *flags: str) -> str:
     """Return what ``sluiceway preview STACK`` or ``sluiceway drift STACK`` prints on a recording."""
-    shown = "".join(f"{line.text}\n" for line in _printed(recording, act, stack))
-    return f"```console\n$ sluiceway {act} {stack}\n{shown}```\n"
+    shown = "".join(f"{line.text}\n" for line in _printed(recording, act, stack, values="--values" in flags))
+    return f"```console\n$ sluiceway {' '.join((act, stack, *flags))}\n{shown}```\n"
 
 
 def versions() -> str:
@@ -242,8 +242,8 @@ def pictures() -> dict[Path, str]:
     return {ROOT / "docs" / "screens" / f"{name}.svg": svg for name, svg in made.items()}
 
 
-def _printed(recording: str, act: str, stack: str) -> list[Line]:
-    arguments = Arguments(replay=recorded(recording), quiet=True, in_demo=True)
+def _printed(recording: str, act: str, stack: str, *, values: bool = False) -> list[Line]:
+    arguments = Arguments(replay=recorded(recording), quiet=True, in_demo=True, values=values)
     lines = Lines(lambda text: _SECONDS.sub("0.4", text))
     with redirect_stderr(io.StringIO()):
         preview.run(arguments, lines, [stack] if stack else [], drift=act == "drift", exit_code=False)

@@ -11,7 +11,7 @@ from typing import Any
 
 import yaml
 
-from sluiceway.values.nodes import Bare
+from sluiceway.values.nodes import NULL, Bare
 from sluiceway.yaml_errors import FastSafeLoader
 
 _MAX_YAML_DEPTH = 40
@@ -87,7 +87,7 @@ def _build_node(event: Any, events: Iterator[Any], depth: int) -> Any:
 
 
 def _build_map(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    mapping = dict(pairs)
+    mapping = {key: NULL if value is None else value for key, value in pairs}
     if len(mapping) < len(pairs):
         raise ValueError("duplicate keys")
     return mapping

@@ -61,10 +61,11 @@ _SECRET_FORMS = (
 )
 _SECRET_PATTERNS = [(required, re.compile(pattern)) for required, pattern in _SECRET_FORMS]
 
-# A password may contain any character, but digits before a slash are a port.
+# A password may contain any character, but digits before a path or a query are a port.
 _URL_CREDENTIALS = re.compile(
-    r"""://(?P<user>[^\s:/?#"']{0,256})(?::(?!\d++/)(?P<password>(?:(?!://)[^\s"]){0,512}))?@"""
+    r"""://(?P<user>[^\s:/?#"']{0,256})(?::(?!\d++[/?])(?P<password>(?:(?!://)[^\s"]){0,512}))?@"""
 )
+_USER_NAME = re.compile(r"[a-z_-]{1,12}")
 _LONG_HEX = re.compile(r"(?<![0-9A-Za-z])(?<!sha256:)(?:[0-9a-f]{64}){1,2}(?![0-9A-Za-z])")
 
 
@@ -92,9 +93,10 @@ def guess_gaps(text: str) -> Iterator[Gap]:
 
 def _find_url_credentials(text: str) -> Iterator[Gap]:
     for match in _URL_CREDENTIALS.finditer(text):
-        # Without a password, the user may be a token.
+        # Without a password, the user may be a token, unless it is a word such as `git`.
         group = "password" if match["password"] else "user"
-        if match[group] != "git" and can_be_secret(match[group]):
+        is_user_name = group == "user" and _USER_NAME.fullmatch(match["user"])
+        if not is_user_name and can_be_secret(match[group]):
             yield Gap(match.start("user"), match.end() - len("@"), SECRET)
             # The password is also a secret by itself, wherever else it appears.
             yield Gap(*match.span(group), SECRET)

@@ -84,7 +84,12 @@ class Marker:
         return self._mark_list(value, name, suspicion, depth + 1)
 
     def _mark_map(self, mapping: dict[Any, Any], suspicion: _Suspicion, depth: int) -> Any:
-        children = {str(key): child for key, child in mapping.items() if child is not MISSING}
+        # To the tools, a field that is null is not set.
+        children = {
+            str(key): child
+            for key, child in mapping.items()
+            if child is not MISSING and child is not None
+        }
         marked = {}
         for key, child in children.items():
             name = _find_variable_name(key, children)
@@ -111,6 +116,9 @@ class Marker:
 
     def _mark_string(self, text: str, name: str, suspicion: _Suspicion, depth: int) -> Any:
         if suspicion is not _Suspicion.NONE and can_be_secret(text):
+            return self._withhold_secret(text)
+        # Registries keep `user:password` under this name, which elsewhere is a method.
+        if name == "auth" and ":" in (decode_base64(text) or ""):
             return self._withhold_secret(text)
         if is_digest(name, text):
             return Withheld(DIGEST, identify(text))

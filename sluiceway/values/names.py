@@ -13,13 +13,16 @@ _SECRET_WORD = re.compile(
       | (?:require|db|store|key|admin|root|user)pass\b
       | (?:api|private|secret|access|account|master|signing|encryption|license|auth|shared|app)
         [ ]?keys?\b
-      | ^auth$
     )
     """,
     re.VERBOSE,
 )
-_REFERENCE_WORDS = re.compile(
-    r"\bexisting\b|\b(?:pull|tls) secrets?$|\bpassword key$|\b(?:proxy|cgi|fastcgi|grpc|uwsgi) pass$"
+_OTHER_MEANING = re.compile(
+    r"""
+    \bexisting\b | \b(?:pull|tls|from)[ ]secrets?$ | \bpassword[ ]key$   # references
+    | ^(?:max|min|num|automount)\b | \b(?:proxy|fastcgi|grpc|uwsgi)[ ]pass$
+    """,
+    re.VERBOSE,
 )
 _DESCRIBING_WORDS = frozenset(
     """
@@ -54,6 +57,8 @@ _ENCODED = re.compile(r"(?:\w{1,10}:)?(?=\D*\d|[a-f]+$)[\w+/=-]{6,200}")
 _HEX_DIGEST = re.compile(r"[0-9a-f]{32}|[0-9a-f]{40}|[0-9a-f]{56,128}", re.IGNORECASE)
 _IMAGE_DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
 _MAX_REVISION_LENGTH = 40
+_IDENTIFIER_NAME = re.compile(r"(?:id|key|name|algorithm)$", re.IGNORECASE)
+_MAX_IDENTIFIER_LENGTH = 32
 
 
 def is_secret_name(name: str) -> bool:
@@ -85,6 +90,8 @@ def is_digest(name: str, text: str) -> bool:
         return "hash" in name.lower()
     if len(text) <= _MAX_REVISION_LENGTH and _REVISION_NAME.search(name):
         return False
+    if _IDENTIFIER_NAME.search(name) and len(text) <= _MAX_IDENTIFIER_LENGTH:
+        return False
     return bool(_DIGEST_NAME.search(name) or _HEX_DIGEST.fullmatch(text))
 
 
@@ -94,7 +101,7 @@ def _is_secret_name(name: str) -> bool:
     words = _split_words(re.split("[/:]", name)[-1])
     phrase = " ".join(words)
     matches = list(_SECRET_WORD.finditer(phrase))
-    if not matches or _REFERENCE_WORDS.search(phrase):
+    if not matches or _OTHER_MEANING.search(phrase):
         return False
     # In Vault, a secret id is the password of a role.
     if phrase.endswith("secret id"):

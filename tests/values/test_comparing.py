@@ -32,6 +32,8 @@ CASES = {
     "looks like a placeholder": ("", "(none)", ['~ x: "" → "(none)"']),
     "added": (MISSING, "::/0", ['+ x: "::/0"']),
     "removed": ({"a": 1}, MISSING, ["- x: {a: 1}"]),
+    "null is not set": ({"a": None}, {"a": 1, "b": None}, ["+ x.a: 1"]),
+    "null in JSON": ("{}", '{"a": null}', ["+ x.a: null"]),
     "unknown": ("a", UNKNOWN, ["~ x: a → (known after the deploy)"]),
     "equal sides keep their path": (1, 1, ["x"]),
     "long": (

@@ -83,6 +83,7 @@ def test_what_looks_like_a_secret_is_hidden_on_both_sides(value) -> None:
 
 
 def test_what_looks_like_a_secret_is_hidden_in_base64() -> None:
+    assert show(MISSING, {"auth": encode(f"user:{SECRET}")}) == ["+ x: {auth: (secret)}"]
     assert show(MISSING, encode(PEM)) == ["+ x: (secret)"]
     assert show(MISSING, encode(f"#!/bin/sh\nPASSWORD={SECRET}\n")) == ["+ x: (secret)"]
 
@@ -96,6 +97,7 @@ def test_what_looks_like_a_secret_is_hidden_in_base64() -> None:
         {"password": "$(DB_PASSWORD)", "url": "postgres://app:$(DB_PASSWORD)@db", "http_tokens": "required"},
         ["ssh://git@example.com/repo", "oci://registry:5000/web@sha256:0", "arn:aws:secretsmanager:a:1:secret:db"],
         "server_tokens off;\nproxy_pass http://web;\n",
+        {"auth": {"database": "shop"}, "MAX_TOKENS": "4096", "url": "postgres://app@db:5432?user=a@b"},
         "an ordinary value",
     ],
 )
