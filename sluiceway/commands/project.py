@@ -175,7 +175,7 @@ def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) 
 
     discovered = discover(root, wanted=names)
     # A destroy has to see all living stacks, including those that only a search finds.
-    if names and isinstance(discovered, Discovered) and _has_destroy(discovered):
+    if isinstance(discovered, Discovered) and _names_a_destroy(discovered, set(names)):
         discovered = discover(root)
     if not isinstance(discovered, Discovered):
         raise ConfigProblems(discovered)
@@ -205,8 +205,8 @@ def annotate_problems(
         log.annotate(level, message, _to_workspace_path(args, problem.file), problem.line or None)
 
 
-def _has_destroy(discovered: Discovered) -> bool:
-    return any(stack.destroy for stack in discovered.stacks)
+def _names_a_destroy(discovered: Discovered, names: set[str]) -> bool:
+    return any(stack.destroy and stack.id in names for stack in discovered.stacks)
 
 
 def _open_replay(args: Arguments, recording: str, command: str) -> "Replay":

@@ -48,8 +48,7 @@ def _find_shared_stores(job: Job, stack: Stack) -> Iterator[str]:
 
     sharing_ids, unknown_ids = [], []
     for other in job.stacks:
-        adapter = job.host.find_adapter(other.tool)
-        if other.destroy or other.id == stack.id or type(adapter) is not own_store.adapter_type:
+        if other.destroy or type(job.host.find_adapter(other.tool)) is not own_store.adapter_type:
             continue
         store = job.find_store(other)
         if store.identity is not None and store.identity == own_store.identity:
