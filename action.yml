@@ -12,6 +12,9 @@ inputs:
   root:
     description: The directory that contains sluiceway.yaml. Without that file, the directory is searched for stacks.
     default: .
+  parallel:
+    description: How many stacks auto may deploy at the same time. Other commands ignore it.
+    default: "1"
 
 outputs:
   outcome:
@@ -81,6 +84,7 @@ runs:
         SLUICEWAY_PYTHON: ${{ steps.install.outputs.python }}
         SLUICEWAY_COMMAND: ${{ inputs.command }}
         SLUICEWAY_ROOT: ${{ inputs.root }}
+        SLUICEWAY_PARALLEL: ${{ inputs.parallel }}
       # When a run is cancelled, the runner signals this process (hence exec) and kills it ten seconds later. Sluiceway
       # itself runs in a detached process, so that a tool can stop cleanly while the next step waits for it.
       run: |
@@ -90,6 +94,9 @@ runs:
         # The command is split into words and not interpreted otherwise. Its options come after ours.
         # shellcheck disable=SC2086
         set -- $SLUICEWAY_COMMAND
+        if [ "${1:-auto}" = auto ] && [ "${SLUICEWAY_PARALLEL:-1}" != 1 ]; then
+          set -- auto --parallel="$SLUICEWAY_PARALLEL" "${@:2}"
+        fi
         export SLUICEWAY_STEP_DIRECTORY="${result%/*}"
         exec "$SLUICEWAY_PYTHON" -I -m sluiceway.processes.detached "${1:-auto}" --root="$SLUICEWAY_ROOT" --result="$result" "${@:2}"
     - name: Result

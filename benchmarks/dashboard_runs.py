@@ -5,9 +5,10 @@
     python benchmarks/dashboard_runs.py --ticks 20         # no random run: the requests that so many ticks take
 
 No stack may be deployed without a tick on exactly that hash and on a true text, by a person whom the default branch
-allows at that moment; none twice for one tick, and none from older code than the branch had at the tick. No tick may be
-lost; every deployment record must get a result; and in the end each row must show what is. Exits with 1 and the seeds
-of the runs in which that did not hold.
+allows at that moment; none twice for one tick, and none from older code than the branch had at the tick. Without a
+tick, only the first attempt of a push's run may deploy, from the newest code, what the default branch's rule allows.
+No tick may be lost; every deployment record must get a result; and in the end each row must show what is. Exits with
+1 and the seeds of the runs in which that did not hold.
 """
 
 import argparse
@@ -25,7 +26,7 @@ from tests.dashboard.github.standin import GitHubServer, InProcess  # noqa: E402
 from tests.dashboard.random_runs import RandomRun  # noqa: E402
 from tests.dashboard.world import Cluster, Outcome, World  # noqa: E402
 
-KINDS = {"no tick", "replay", "false row", "old rules", "old code"}
+KINDS = {"no tick", "no rule", "replay", "false row", "old rules", "old code"}
 """How the invariants name a deploy that must not have been."""
 
 

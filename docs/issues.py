@@ -36,7 +36,7 @@ from sluiceway.dashboard.body import (
     replace_rows,
 )
 from sluiceway.dashboard.issue.writing import STALE_TICK, sign_note
-from sluiceway.model.rows import Row
+from sluiceway.model.rows import AwaitedOutput, Row
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import preview_stack
 from tests.dashboard.body.rendering import STYLE, XHTML, rendered
@@ -142,6 +142,17 @@ def _cleared() -> str:
     return _noted(_drawn(_row("kubectl/mixed:preview", "tools"))).text()
 
 
+def _waiting() -> str:
+    return _drawn(
+        Row("charts/web", "helm", "waiting", waits_for=(AwaitedOutput("infra", "db_host", "changing"),))
+    ).text()
+
+
+def _undeclared() -> str:
+    body = build_body(Board(root=ROOT, undeclared=("old/search",)), SETTINGS)
+    return "## " + str(body).rpartition("## ")[2]
+
+
 def _whole() -> str:
     rows = (
         draw_deploying_row("network", DEPLOYMENT, SETTINGS),
@@ -201,6 +212,17 @@ ISSUES = {
         "A row without a box: charts/worker is queued since 2026-11-30 12:30 UTC, ticked by mona, and waits for "
         "charts/web.",
         _queued,
+    ),
+    "issue-waiting": Issue(
+        "A waiting row",
+        "A row without a box: charts/web waits for the output db_host of infra, which its deploy will change.",
+        _waiting,
+    ),
+    "issue-undeclared": Issue(
+        "A stack that lost its entry",
+        "A section says that nothing was deleted, and offers ignore before destroy. Its one line is old/search: "
+        "no longer declared.",
+        _undeclared,
     ),
     "issue-failed": Issue(
         "A row whose preview failed",

@@ -1,5 +1,6 @@
 """Declares the commands that run in GitHub Actions jobs. A function's docstring is its help."""
 
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Final
@@ -7,6 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Final
 import typer
 
 from sluiceway.cli.declaration import Section, command
+from sluiceway.cli.everyday_commands import Parallel
 from sluiceway.commands.arguments import Arguments
 
 if TYPE_CHECKING:
@@ -74,8 +76,8 @@ def scan(  # noqa: PLR0913 - each parameter is an option
 def resolve(args: Arguments, output: "Output", *, result: ResultFile = None) -> int:
     """Create a deployment record for each ticked stack.
 
-    Ticks by users who may not deploy are cleared, with a comment. The output `matrix` lists the
-    records for the apply jobs.
+    Ticks by users who may not deploy are cleared, with a comment. After a push, the rows that
+    autoDeploy allows get a record too. The output `matrix` lists the records for the apply jobs.
     """
     from sluiceway.dashboard import entry
 
@@ -92,9 +94,9 @@ def apply(
     ],
     result: ResultFile = None,
 ) -> int:
-    """Deploy the stack of one record, exactly as it was ticked.
+    """Deploy the stack of one record, exactly as it was approved.
 
-    The stack is previewed again, and deployed only if its hash is the ticked one.
+    The stack is previewed again, and deployed only if its hash is the approved one.
     """
     from sluiceway.dashboard import entry
 
@@ -113,15 +115,17 @@ def settle(args: Arguments, output: "Output", *, result: ResultFile = None) -> i
     return entry.Invocation("settle", result).run(args, output)
 
 
-@_github_command("sluiceway auto", without=["replay"])
-def auto(args: Arguments, output: "Output", *, result: ResultFile = None) -> int:
+@_github_command("sluiceway auto", "sluiceway auto --parallel 4", without=["replay"])
+def auto(
+    args: Arguments, output: "Output", *, parallel: Parallel = 1, result: ResultFile = None
+) -> int:
     """Scan, deploy or check, depending on the GitHub event.
 
     This is the action's default command.
     """
     from sluiceway.dashboard import entry
 
-    return entry.Invocation("auto", result).run(args, output)
+    return entry.Invocation("auto", result, parallel=parallel).run(args, output)
 
 
 @_github_command(
@@ -146,6 +150,10 @@ def pr_preview(  # noqa: PLR0913 - each parameter is an option
         list[str] | None,
         typer.Option(metavar="GLOB", help="List matching stacks without a preview. Repeatable."),
     ] = None,
+    values: Annotated[
+        bool,
+        typer.Option("--values", help="Show values in the run's summary. Only in a private repo."),
+    ] = False,
     result: ResultFile = None,
 ) -> int:
     """Preview what merging a pull request would deploy.
@@ -158,7 +166,7 @@ def pr_preview(  # noqa: PLR0913 - each parameter is an option
     invocation = entry.Invocation(
         "pr-preview", result, rows=rows, tools=tool or (), skip=skip or ()
     )
-    return invocation.run(args, output)
+    return invocation.run(replace(args, values=values), output)
 
 
 @_github_command("sluiceway pr-comment --rows rows.json", without=_STACK_OPTIONS)

@@ -1,17 +1,20 @@
 """``sluiceway auto``: settles, resolves, applies and scans in one job, as the event requires."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 from sluiceway.commands.arguments import Exit
 from sluiceway.dashboard.apply.command import apply
 from sluiceway.dashboard.body import Board
 from sluiceway.dashboard.errors import DashboardError
+from sluiceway.dashboard.resolve.by_rule import list_marked_rows, open_rule_records
 from sluiceway.dashboard.resolve.command import resolve
 from sluiceway.dashboard.scan.command import scan
 from sluiceway.dashboard.settle import settle
 from sluiceway.dashboard.workflow.events import Work
 from sluiceway.dashboard.workflow.step import Step
+from sluiceway.reports.result_file import GoDocument
 
 BATCH_SIZE = 20
 """How many ticks get a record at a time. If GitHub stops responding, the others stay ticked."""
@@ -31,15 +34,15 @@ def auto(step: Step, work: Work) -> int:
             # A tick that was set while the scan wrote the issue has lost its own run. And a queued
             # record may have been waiting for this scan.
             include_queued = rescan_requested or work == "scan"
-            if scanned.board and _has_work_to_deploy(scanned.board, include_queued=include_queued):
+            if _has_work_to_deploy(step, scanned.board or Board(), include_queued=include_queued):
                 exit_code = max(exit_code, _deploy_ticks(step))
 
     step.result.rescan = False
     return exit_code
 
 
-def _has_work_to_deploy(board: Board, *, include_queued: bool) -> bool:
-    if board.ticked_rows:
+def _has_work_to_deploy(step: Step, board: Board, *, include_queued: bool) -> bool:
+    if board.ticked_rows or list_marked_rows(step, board):
         return True
     return include_queued and any(row.state == "queued" for row in board.rows.values())
 
@@ -51,6 +54,8 @@ def _deploy_ticks(step: Step) -> int:
     while not step.job.is_interrupted():
         with _continue_after_error(step):
             settle(step)
+        with _continue_after_error(step):
+            open_rule_records(step, _get_batch_size(step))
         if has_ticks:
             has_ticks = _resolve_batch(step)
 
@@ -59,21 +64,38 @@ def _deploy_ticks(step: Step) -> int:
         step.result.matrix = []
         if not matrix:
             break
-        for entry in matrix:
-            with _continue_after_error(step, prefix=f"{entry['stack']}: "):
-                exit_code = max(exit_code, apply(step, entry["deployment"]))
+        exit_code = max(exit_code, _apply_all(step, matrix))
     return exit_code
+
+
+def _apply_all(step: Step, matrix: Sequence[GoDocument]) -> int:
+    """Apply records, ``step.parallel`` at a time. None of them depends on another."""
+
+    def apply_entry(entry: GoDocument) -> int:
+        with step.turns.take(), _continue_after_error(step, prefix=f"{entry['stack']}: "):
+            return apply(step, entry["deployment"])
+        return Exit.DONE
+
+    if step.parallel == 1:
+        return max(map(apply_entry, matrix))
+    # Signals reach only this thread, and must not end it while the others record their results.
+    with step.context.signals.deferred(), ThreadPoolExecutor(step.parallel) as pool:
+        return max(list(pool.map(apply_entry, matrix)))
 
 
 def _resolve_batch(step: Step) -> bool:
     """Open the records of the next batch of ticks. Return whether more ticks remain."""
     with _continue_after_error(step):
-        remaining = resolve(step, BATCH_SIZE, deploys_here=True)
+        remaining = resolve(step, _get_batch_size(step))
         # If the whole batch waits for other stacks, the next one may have something to deploy.
         while remaining.over_limit and not step.result.matrix:
-            remaining = resolve(step, BATCH_SIZE, deploys_here=True)
+            remaining = resolve(step, _get_batch_size(step))
         return bool(remaining.waiting or remaining.over_limit)
     return False
+
+
+def _get_batch_size(step: Step) -> int:
+    return max(BATCH_SIZE, step.parallel)
 
 
 @contextmanager

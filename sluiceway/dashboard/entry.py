@@ -23,6 +23,7 @@ from sluiceway.dashboard.issue.comments import report_ignored_ticks
 from sluiceway.dashboard.pull_requests.comment import update_comment
 from sluiceway.dashboard.pull_requests.handover import read_pull_request
 from sluiceway.dashboard.pull_requests.preview import StackFilter, preview_pull_request
+from sluiceway.dashboard.resolve.by_rule import open_rule_records
 from sluiceway.dashboard.resolve.command import resolve
 from sluiceway.dashboard.scan.command import scan
 from sluiceway.dashboard.scan.sharding import Shard, merge_shards
@@ -61,6 +62,7 @@ class Invocation:
     tools: Sequence[str] = ()
     skip: Sequence[str] = ()
     wait: int = 0
+    parallel: int = 1
     github: GitHub | None = None
     now: Callable[[], datetime] = _now
 
@@ -156,9 +158,12 @@ class Invocation:
                 return apply(step, self.deployment)
             case "settle":
                 settle(step, MAX_MATRIX_SIZE)
+                open_rule_records(step, MAX_MATRIX_SIZE)
             case "resolve":
                 notice = f"A matrix has room for {MAX_MATRIX_SIZE}. The next run takes the rest."
-                resolve(step, MAX_MATRIX_SIZE, over_limit_notice=notice)
+                # These come first, so that a tick can be queued behind one of them.
+                open_rule_records(step, MAX_MATRIX_SIZE)
+                resolve(step, MAX_MATRIX_SIZE - len(step.result.matrix), over_limit_notice=notice)
         return Exit.DONE
 
     @contextmanager
@@ -194,6 +199,8 @@ class Invocation:
                 now=self.now,
                 result=result,
                 time_limit=time_limit,
+                is_only_job=self.command == "auto",
+                parallel=self.parallel,
             )
 
     def _connect(self, args: Arguments, run: WorkflowRun) -> GitHub:

@@ -16,7 +16,6 @@ from sluiceway.dashboard.body import (
     Board,
     DashboardRow,
     FailedDeploy,
-    RecentDeploy,
     add_recent_deploys,
     draw_row,
     replace_rows,
@@ -38,6 +37,7 @@ from sluiceway.dashboard.deployments.records import (
     get_open_records,
     get_shown_record_ids,
     make_matrix_entry,
+    make_recent_deploy,
     read_record,
     read_records,
     set_status,
@@ -51,6 +51,7 @@ from sluiceway.model.rows import Row
 
 DIED_DURING_DEPLOY = "The run ended without a result: how far the deploy came can't be told."
 DIED_BEFORE_DEPLOY = "The run ended before the deploy began. Nothing was deployed."
+_RULE_NEVER_WAITS = "Only the run that opens a record by rule deploys it. Nothing was deployed."
 
 
 def settle(step: Step, limit: int | None = None) -> None:
@@ -115,9 +116,11 @@ def _start_waiting_records(
 
     for record in waiting:
         stack = record.stack
-        if len(step.result.matrix) == limit or is_superseded(step, board, stack):
+        if record.approval.by_rule:
+            records[record.id] = _end_record(step, record, _RULE_NEVER_WAITS)
+        elif len(step.result.matrix) == limit or is_superseded(step, board, stack):
             continue
-        if stack in outdated:
+        elif stack in outdated:
             step.notice(f"{stack} stays queued. {OUTDATED}")
         elif stack in find_unscanned_stacks(step, board):
             step.result.rescan = True
@@ -237,8 +240,7 @@ def _redraw_ended_row(step: Step, board: Board, row: DashboardRow, record: Recor
     tool = step.stacks[stack].tool if stack in step.stacks else ""
 
     if record is not None and record.succeeded:
-        deploy = RecentDeploy(stack, record.since, record.approval.ticker, record.run)
-        board = add_recent_deploys(board, deploy)
+        board = add_recent_deploys(board, make_recent_deploy(record, record.since, record.run))
         if is_superseded(step, board, stack, record.sha):
             result = make_unknown_row(stack, tool, SUPERSEDED)
         else:

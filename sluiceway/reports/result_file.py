@@ -31,6 +31,7 @@ class CountsDocument(TypedDict):
     queued: _Count
     pending: _Count
     drift: _Count
+    waiting: NotRequired[_Count]
     previewFailed: _Count
     inSync: _Count
 
@@ -41,7 +42,8 @@ class DeploymentDocument(TypedDict):
     deployment: _RecordId
     stack: _StackId
     hash: Annotated[str, Doc("What was approved.", pattern="^[0-9a-f]{16}$")]
-    ticker: _Login
+    ticker: Annotated[str, Doc("The user's GitHub login. Empty for a deploy by rule.")]
+    byRule: NotRequired[Annotated[Literal[True], Doc("autoDeploy approved it.")]]
     outcome: Annotated[
         DeploymentOutcome,
         Doc(

@@ -36,6 +36,7 @@ class Forger:
     statuses: set[Status] = field(default_factory=set, init=False)
     versions: set[Version] = field(default_factory=set, init=False)
     deleted: list[Deployment] = field(default_factory=list, init=False)
+    created: set[int] = field(default_factory=set, init=False)
 
     def write(self, issue: Issue, body: str) -> None:
         state = self.world.server.state
@@ -51,12 +52,28 @@ class Forger:
         place = (self.world.tip, "main", f"sluiceway:{stack}", "sluiceway")
         record = Deployment(state.next_id(), *place, payload, "", False, False, state.bot, now)
         state.deployments.append(record)
+        self.created.add(record.id)
         self.status(record, state_name)
         return record
 
     def waiting_record(self, stack: str, behind: str, **claims: Any) -> Deployment:
         """Make a record that waits for one that has succeeded."""
         return self.record(stack, "queued", behind={behind: self.record(behind, "success").id}, **claims)
+
+    def rule_record(self, stack: str, diff_hash: str | None, run: Run, *, is_started: bool) -> Deployment:
+        """Make a record that claims to be by rule and from ``run``. It waits, or is handed to that run."""
+        claims = {"hash": diff_hash, "ticker": "", "ticked": "", "run": str(run.id), "attempt": run.attempt}
+        record = self.record(stack, "queued", rule=True, **claims)
+        if is_started:
+            name = self.world.server.state.name
+            self.status(record, "queued", f"https://github.com/{name}/actions/runs/{run.id}/attempts/{run.attempt}")
+        return record
+
+    def mark(self, issue: Issue, stack: str, run: Run) -> None:
+        """Mark a row as the scan of ``run`` does if it may go out by rule."""
+        start = f'sluiceway:row stack="{stack}"'
+        body = re.sub(f'({start}[^>]*?) rule="[0-9]+"', r"\1", issue.body)
+        self.write(issue, body.replace(start, f'{start} rule="{run.id}"', 1))
 
     def status(self, record: Deployment, state_name: str, log_url: str = "") -> None:
         state = self.world.server.state
@@ -96,6 +113,17 @@ class Attacker(Forger):
             when = ticked_at(self.dice.choice(issue.versions[-3:]).at)
             self.waiting_record(row.stack, self.dice.choice("abcd"), hash=row.hash, ticked=when, drift=row.drift > 0)
             self._tell(f"forges a record of {row.stack}")
+
+    def forge_rule(self) -> None:
+        """Claim for the run that is under way that a row goes out by rule, in a mark or in a record."""
+        issue, row = self._pick()
+        if not issue or not row:
+            return
+        if self.dice.random() < 0.6:
+            self.mark(issue, row.stack, self.world.run)
+        if self.dice.random() < 0.6:
+            self.rule_record(row.stack, row.hash, self.world.run, is_started=self.dice.random() < 0.5)
+        self._tell(f"forges a rule for {row.stack}")
 
     def forge_status(self) -> None:
         """Make a record wait again, hand it to a run, claim it or end it."""

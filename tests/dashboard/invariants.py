@@ -1,4 +1,4 @@
-"""What must hold after a random run: each deploy had a tick of its own, and each tick and record an answer."""
+"""What must hold after a random run: each deploy had its own tick or a rule, and each tick and record an answer."""
 
 import re
 from collections import Counter
@@ -75,13 +75,35 @@ class Ledger:
             if len(deploy.records) != 1:
                 yield f"{deploy} has not one record that deploys it"
                 continue
-            key = _tick_of(records[deploy.records[0]])
+            record = records[deploy.records[0]]
+            if record.payload.get("rule"):
+                yield from self._check_deploy_by_rule(deploy, record)
+                continue
+            key = _tick_of(record)
             used[key] += 1
             if key not in allowed or key[:2] != (deploy.stack, deploy.hash):
                 yield f"no tick: {deploy} was deployed for {key}, which nobody who may has ticked"
             else:
                 yield from _unfair(deploy, allowed[key])
         yield from (f"replay: deployed {count} times for one tick: {key}" for key, count in used.items() if count > 1)
+
+    def _check_deploy_by_rule(self, deploy: Deploy, record: Deployment) -> Iterator[str]:
+        then = deploy.circumstances
+        assert then is not None
+        if record.id in self.attacker.created:
+            yield f"no rule: {deploy} was deployed for a forged record"
+        if not then.has_rule or deploy.repaired or any(change.op != "update" for change in then.changes):
+            yield f"no rule: the default branch did not allow {deploy}"
+        if not then.is_first_push_attempt:
+            yield f"replay: {deploy} went out by rule, but not in the first attempt of a push's run"
+        if then.code != then.newest_code:
+            yield f"old code: {deploy} went out by rule after a later commit"
+
+        position = next(index for index, other in enumerate(self.deploys) if other is deploy)
+        earlier = [other for other in self.deploys[:position] if other.hash == deploy.hash]
+        # The attacker can delete or falsify the record that says so.
+        if earlier and earlier[-1].circumstances.fails and not self.attacker.records and not self.attacker.deleted:
+            yield f"replay: {deploy} went out by rule although that hash had failed"
 
     def _was_sabotaged(self, tick: Ticked) -> bool:
         """Tell whether the attacker took a tick away, or its record. Nothing can keep it from that."""

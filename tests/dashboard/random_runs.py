@@ -11,6 +11,7 @@ from datetime import datetime
 from pathlib import Path
 
 from sluiceway.dashboard.body import is_dashboard, parse_body
+from sluiceway.model.sealing import Seals
 from tests.dashboard.attacker import Attacker
 from tests.dashboard.github.standin import Died, GitHubServer, InProcess, Person
 from tests.dashboard.github.standin.state import Issue, Run, Status
@@ -26,8 +27,11 @@ RULES = {
     "tickers: [bob]\n": {"bob": set(STACKS)},
     "deploys: false\n": {},
     "dashboard: {readOnly: true}\n": {},
+    "hold: a freeze\n": {},
 }
 """What may be merged into sluiceway.yaml, and who may deploy what from then on."""
+RULE = "autoDeploy: [{op: update, type: ConfigMap}]"
+CONFIG_WITH_RULES = {**CONFIG, "a": RULE, "b": f"{CONFIG['b']}, {RULE}", "c": f"{CONFIG['c']}, {RULE}"}
 
 
 @dataclass
@@ -53,7 +57,9 @@ class RandomRun:
         self.dice = random.Random(self.seed)  # noqa: S311 - it is to be foretold
         self.server = GitHubServer()
         self.world = World(self.root / "repo", self.server, Cluster(STACKS))
-        self.world.declare(**CONFIG)
+        self.config = CONFIG_WITH_RULES if self.seed % 2 else CONFIG
+        self.world.declare(**self.config)
+        self.world.cluster.seals = Seals({})
         self.world.cluster.records = self._deploying
         roles = {"ada": "write", "bob": "admin", "zoe": "maintain", "tom": "triage"}
         self.people = {login: self.server.person(login, role) for login, role in roles.items()}
@@ -95,8 +101,10 @@ class RandomRun:
             (2, self._go_on_late),
             (1, self._run_again),
             (3, self._matrix),
+            (2, self._push_in_jobs),
             (2, self._shards),
             (1, self._merge_rules),
+            (1, self._merge_auto_deploy),
             (1, self._freeze_while_waiting),
             (7, self._attack),
         ]
@@ -250,14 +258,28 @@ class RandomRun:
     def _merge_rules(self) -> None:
         self.rules = "" if self.rules else self.dice.choice([*RULES][1:])
         self.told.append(f"merged: {self.rules.strip() or 'the first rules'}")
-        self.world.merge(self.rules, **CONFIG)
+        self.world.merge(self.rules, **self.config)
         if self.dice.random() < 0.6:
             self._ran("push")
+
+    def _merge_auto_deploy(self) -> None:
+        """Give stacks a rule or take it away, while the run of an earlier push still waits."""
+        self._push_only()
+        run = self.server.state.start_run("push")
+        self.config = CONFIG if self.config is CONFIG_WITH_RULES else CONFIG_WITH_RULES
+        self.told.append(f"merged: {'no ' if self.config is CONFIG else ''}autoDeploy")
+        self.world.merge(self.rules, **self.config)
+        self._resumed(run, "push")
 
     def _circumstances(self, stack: str) -> Circumstances:
         live, code = self.world.cluster.stacks[stack], self.world.cluster.code(stack)
         tickers = frozenset(login for login, stacks in RULES[self.rules].items() if stack in stacks)
-        return Circumstances(tickers, live.changes(code), code)
+        has_rule = RULE in self.config.get(stack, "") and bool(RULES[self.rules])
+        is_first_push_attempt = (self.world.run.event, self.world.run.attempt) == ("push", 1)
+        newest_code = self.world.cluster.newest_codes[stack]
+        return Circumstances(
+            tickers, live.changes(code), code, has_rule, newest_code, is_first_push_attempt, live.fails
+        )
 
     # The attacker.
 
@@ -276,6 +298,10 @@ class RandomRun:
             (self._put_back, attacker.replay_tick, self._job),
             (self._old_run,),
             (self._old_run,),
+            (self._push_with_forged_rule,),
+            (self._push_with_forged_rule,),
+            (self._branch_with_own_rule,),
+            (self._old_push_run,),
         ]
         first, *rest = self.dice.choice(plots)
         first()
@@ -299,6 +325,30 @@ class RandomRun:
         self.dice.choice([self._merge_rules, self._push])()
         self.attacker.turn_back(run)
         self._tick_target()
+        if run.status == "completed":
+            self._rerun(run, event)
+
+    def _push_with_forged_rule(self) -> None:
+        self._push_only()
+        self._push_in_jobs(between=self.attacker.forge_rule)
+
+    def _branch_with_own_rule(self) -> None:
+        """Push a branch on which every stack has a rule, and run the workflow there."""
+        sha = self.world.push_branch("topic", **dict.fromkeys(STACKS, RULE))
+        self.told.append("a branch gives itself a rule")
+        with self._workflow("push"):
+            self.world.run.sha = sha
+            self.attacker.forge_rule()
+            for command in ("auto", "scan", "resolve"):
+                self._command(command, "push", GITHUB_REF="refs/heads/topic")
+
+    def _old_push_run(self) -> None:
+        """Let a push go out and another follow, then turn the issue back and run the first one again."""
+        self._push_only()
+        self._ran("push")
+        run, event = self.past[-1]
+        self._push()
+        self.attacker.turn_back(run)
         if run.status == "completed":
             self._rerun(run, event)
 
@@ -376,6 +426,20 @@ class RandomRun:
                 with self._fated():
                     self._command("apply", deployment=number)
 
+    def _push_in_jobs(self, between: Callable[[], object] | None = None) -> None:
+        """Run a push through scan, resolve, apply and settle as jobs. ``between`` happens after the scan."""
+        if between is None:
+            self._push_only()
+        with self._workflow("push"):
+            with self._fated():
+                self._command("scan", "push")
+            for command in ("resolve", "settle"):
+                if between:
+                    between()
+                for number in self._planned(command, "push"):
+                    with self._fated():
+                        self._command("apply", "push", deployment=number)
+
     def _shards(self) -> None:
         """Scan in two shards and put them together, while others are at work."""
         with self._workflow("schedule"):
@@ -389,10 +453,10 @@ class RandomRun:
             with self._fated():
                 self._command("scan", "schedule", merge=[str(file) for file in files], touched=touched)
 
-    def _planned(self, command: str) -> list[int]:
+    def _planned(self, command: str, event: str = "issues") -> list[int]:
         """Return the records that a command plans apply jobs for; none where it died."""
         with self._fated():
-            outcome = self._command(command)
+            outcome = self._command(command, event)
             return [go["deployment"] for go in outcome.result["matrix"]] if outcome.result else []
         return []
 
@@ -499,7 +563,7 @@ class RandomRun:
         self.server.faults.stop()
         if self.rules:
             self.rules = ""
-            self.world.merge(**CONFIG)
+            self.world.merge(**self.config)
         for live in self.world.cluster.stacks.values():
             live.fails = False
         for run in self.server.state.runs.values():

@@ -11,15 +11,19 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters import registry
-from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.base import FileProblem, Preview, Workplace
 from sluiceway.commands.arguments import Arguments
 from sluiceway.commands.errors import run_command
 from sluiceway.dashboard.body import Board, DashboardRow, parse_body
 from sluiceway.dashboard.entry import Invocation
 from sluiceway.dashboard.github import GitHub
 from sluiceway.model.changes import Change, Diff, Holder
+from sluiceway.model.facts import Facts
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import Deployed, DriftFound, Failure
+from sluiceway.model.sealing import Seals
+from sluiceway.model.settings import Output, Outputs
+from sluiceway.model.stacks import Stack
 from tests import fakes
 from tests.dashboard.github.standin import GitHubServer, InProcess
 from tests.dashboard.github.standin.state import Issue, Run
@@ -61,6 +65,12 @@ class Circumstances:
     tickers: frozenset[str]
     changes: tuple[Change, ...]
     code: int
+    has_rule: bool = False
+    """Whether the default branch gave the stack a rule, and allowed deploys."""
+    newest_code: int = 0
+    """The default branch's code when the deploy began."""
+    is_first_push_attempt: bool = False
+    fails: bool = False
 
 
 @dataclass
@@ -72,6 +82,25 @@ class Deploy:
     repaired: bool
     records: tuple[int, ...] = ()
     circumstances: Circumstances | None = None
+
+
+@dataclass
+class SystemAdapter(FakeAdapter):
+    """Also takes ``set``, has outputs and destroys. Its preview of a destroy is its usual one."""
+
+    outputs: dict[str, dict[str, str] | Failure] = field(default_factory=dict)
+
+    def check_settings(self, stack: Stack, root: Path) -> list[FileProblem]:  # noqa: ARG002 - the protocol's
+        return []
+
+    def read_outputs(self, place: Workplace) -> Outputs | Failure:
+        outputs = self._answer("outputs", place, self.outputs.get(place.stack.id, {}))
+        if isinstance(outputs, Failure):
+            return outputs
+        return Outputs({name: Output(value) for name, value in outputs.items()}, is_deployed=bool(outputs))
+
+    def preview_destroy(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
+        return self.preview(place, keep=keep)
 
 
 class Cluster:
@@ -87,7 +116,12 @@ class Cluster:
         self.witness: Callable[[str], Circumstances | None] = lambda _stack: None
         self.before_deploy: Callable[[str], None] = lambda _stack: None
         self.after_deploy: Callable[[str], None] = lambda _stack: None
-        self.adapter = FakeAdapter(
+        self.seals: Seals | None = None
+        self.facts = Facts(is_first_deploy=False)
+        """Previews have these only together with ``seals``. Without both, no row goes out by rule."""
+        self.newest_codes: dict[str, int] = {}
+        """The default branch's code of each stack during its last preview for a deploy."""
+        self.adapter = SystemAdapter(
             previews=dict.fromkeys(names, self._preview),
             drifts=dict.fromkeys(names, self._drift),
             deploys=dict.fromkeys(names, self._deploy),
@@ -97,10 +131,17 @@ class Cluster:
         """What a row of the stack would have for a hash now."""
         live = self.stacks[stack]
         changes = live.changes(self.code(stack) if code is None else code)
-        return diff_hash(Diff(stack, changes, live.drifted() if drift else ()))
+        drifted = live.drifted() if drift else ()
+        if self.seals is None:
+            return diff_hash(Diff(stack, changes, drifted))
+        return Preview(Diff(stack, changes), seals=self.seals).hash_with(drifted)
 
-    def _preview(self, place: Workplace) -> tuple[Change, ...]:
-        return self.stacks[place.stack.id].changes(self.code(place.stack.id))
+    def _preview(self, place: Workplace) -> tuple[Change, ...] | Preview:
+        stack = place.stack.id
+        if not place.scanning:
+            self.newest_codes[stack] = self.stacks[stack].code
+        changes = self.stacks[stack].changes(self.code(stack))
+        return changes if self.seals is None else Preview(Diff(stack, changes), seals=self.seals, facts=self.facts)
 
     def _drift(self, place: Workplace) -> DriftFound:
         return DriftFound(self.stacks[place.stack.id].drifted())
@@ -184,6 +225,18 @@ class World:
         file.write_text(checked_out)
         return self.push(files=[file.name])
 
+    def push_branch(self, branch: str, more: str = "", **entries: str) -> str:
+        """Push another sluiceway.yaml to a new branch, and return its commit."""
+        file, state = self.root / "sluiceway.yaml", self.server.state
+        checked_out = file.read_text()
+        self._tips_config = self._tips_config or checked_out
+        state.files[file.name] = self._tips_config.encode()
+        sha = state.force_push(self.tip, [file.name], branch)
+        self.declare(more, **entries)
+        self.configs[sha] = file.read_text()
+        file.write_text(checked_out)
+        return sha
+
     @property
     def tip(self) -> str:
         """The commit that the default branch is at."""
@@ -201,7 +254,14 @@ class World:
             self.push(*stacks)
         state = self.server.state
         key = repr(
-            ((self.root / "sluiceway.yaml").read_text(), self.cluster.stacks, self.tip, self.now(), [*state.accounts])
+            (
+                (self.root / "sluiceway.yaml").read_text(),
+                self.cluster.stacks,
+                self.cluster.seals is None,
+                self.tip,
+                self.now(),
+                [*state.accounts],
+            )
         )
         if key not in _FIRST_SCANS:
             other = copy(self)
@@ -240,6 +300,8 @@ class World:
         """Run one command in the workflow run that is under way. ``more`` are its options, and VARIABLES."""
         here = self.root.parent
         payload = {**self._repository(), **(payload or {})}
+        if event == "push" and self.run.sha in self.server.state.commits:
+            payload.setdefault("before", self.server.state.commits[self.run.sha].parent)
         if "issue" in payload:  # no later than the run that the edit began
             payload["issue"] = {"updated_at": self.run.at.isoformat(), **payload["issue"]}
         (here / "event.json").write_text(json.dumps(payload))
@@ -260,8 +322,9 @@ class World:
         if event != "pull_request":  # whose checkout is not the default branch
             self._publish_config(Path(environ.get("GITHUB_WORKSPACE", self.root)))
         options = {name: value for name, value in more.items() if name.islower()}
+        values = options.pop("values", False)
         invocation = Invocation(command, here / "result.json", github=self.github, now=self.now, **options)
-        settings = Arguments(root=self.root, environ=environ, concurrency=1)
+        settings = Arguments(root=self.root, environ=environ, concurrency=1, values=values)
         out, log = io.StringIO(), io.StringIO()
         checkout, adapter = self._at(environ["GITHUB_SHA"]), installed(self.cluster.adapter)
         with redirect_stdout(out), redirect_stderr(log), adapter, checkout:
@@ -308,7 +371,8 @@ class World:
             self.server.state.files[file.relative_to(top).as_posix()] = file.read_bytes()
 
     def _repository(self) -> dict[str, Any]:
-        return {"repository": {"fork": self.server.state.fork, "default_branch": "main"}}
+        state = self.server.state
+        return {"repository": {"fork": state.fork, "default_branch": "main", "visibility": state.visibility}}
 
     def _outputs(self, file: Path) -> dict[str, str]:
         if not file.exists():

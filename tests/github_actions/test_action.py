@@ -166,6 +166,16 @@ def runner(tmp_path: Path) -> Iterator[Runner]:
 INSTALLED = ("install",)
 
 
+@pytest.mark.parametrize(
+    ("command", "parallel", "option"), [("auto", "4", "--parallel=4"), ("auto", "1", ""), ("scan", "4", "")]
+)
+def test_only_auto_gets_the_input_parallel(runner: Runner, command: str, parallel: str, option: str) -> None:
+    python_that(runner, 'echo "$@"')
+    used = runner.job.uses(TOKEN, INSTALLED, command=f"{command} --quiet", parallel=parallel)
+
+    assert re.search(rf"detached {command} --root=\. --result=.*result\.json {option} ?--quiet", used.log), used.log
+
+
 def test_no_tool_and_no_argument_has_the_token_and_a_repo_gives_no_module(runner: Runner) -> None:
     runner.kubectl("exit 0")
     key = runner.job.environment["SLUICEWAY_SEAL_KEY"] = "0f" * 16
@@ -225,7 +235,7 @@ def test_without_a_token_it_says_so(runner: Runner) -> None:
 @pytest.mark.parametrize("signal_number", [signal.SIGINT, pytest.param(signal.SIGTERM, marks=pytest.mark.slow)])
 def test_a_run_that_is_cancelled_ends_well(runner: Runner, signal_number: signal.Signals) -> None:
     runner.kubectl(f"touch {shlex.quote(str(runner.notes))}.waits; exec sleep 60")
-    inputs = {"token": TOKEN, "command": "scan", "root": "all stacks"}
+    inputs = {"token": TOKEN, "command": "scan", "root": "all stacks", "parallel": "1"}
     told = Expressions({"inputs": inputs, "steps": {"install": {"outputs": runner.job.steps["install"]}}})
     with runner.job.started(step("run"), told) as process:
         until = time.monotonic() + SOON
@@ -245,7 +255,7 @@ def test_a_tool_outlives_the_step_that_the_runner_kills_and_the_next_step_waits(
     waits, may_end = Path(f"{runner.notes}.waits"), Path(f"{runner.notes}.may-end")
     wind_up = f'until [ -e "{may_end}" ]; do sleep 0.05; done; echo "::error::wound up" >&2; exit 9'
     runner.kubectl(f"trap '{wind_up}' INT; echo at work >&2; touch '{waits}'; while :; do sleep 0.05; done")
-    inputs = {"token": TOKEN, "command": "scan", "root": "all stacks"}
+    inputs = {"token": TOKEN, "command": "scan", "root": "all stacks", "parallel": "1"}
     steps = {"install": {"outputs": runner.job.steps["install"]}}
     with runner.job.started(step("run"), Expressions({"inputs": inputs, "steps": steps})) as process:
         assert process.stderr is not None

@@ -1,19 +1,22 @@
 """``sluiceway apply``: deploys one deployment record exactly as it was approved.
 
 If GitHub can't confirm something before the deploy, the record goes back to waiting for a later
-run. If GitHub stops responding after the deploy, ``settle`` gives the record a result later.
+run, unless it is by rule. If GitHub stops responding after the deploy, ``settle`` gives the record
+a result later.
 """
 
 from dataclasses import replace
 from datetime import datetime
 
 from sluiceway.commands.arguments import Exit
-from sluiceway.commands.reporting import add_summary, report
-from sluiceway.dashboard.apply.display import DeployResult, retry_failed_dependents, show_result
+from sluiceway.commands.reporting import add_summary
+from sluiceway.dashboard.apply.dependents import preview_dependents
+from sluiceway.dashboard.apply.display import DeployResult, show_result
 from sluiceway.dashboard.apply.gate import Gate
-from sluiceway.dashboard.apply.tracing import NO_TICK, Untraced, trace_to_tick
+from sluiceway.dashboard.apply.tracing import NO_TICK, Untraced, trace_to_push, trace_to_tick
 from sluiceway.dashboard.body import describe_failure
 from sluiceway.dashboard.body.formatting import RETRY_DEPLOY, translate_advice
+from sluiceway.dashboard.body.remarks import describe_blocker
 from sluiceway.dashboard.commits.freshness import (
     OUTDATED,
     TICK_AGAIN,
@@ -27,6 +30,7 @@ from sluiceway.dashboard.github import Issue, State
 from sluiceway.dashboard.issue.comments import WAITING_HEADING, comment_on_stacks
 from sluiceway.dashboard.issue.lookup import find_closed_dashboard, find_dashboard
 from sluiceway.dashboard.issue.writing import TICK_PREDATES_SEALS
+from sluiceway.dashboard.workflow.reporting import report_rows
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.notes import (
     MOVED_BEFORE_SEALS,
@@ -73,12 +77,15 @@ def apply(step: Step, record_id: int) -> int:
     if blocker := _find_blocker(step, record):
         return _reject(step, record, blocker)
 
-    issue = None
+    issue = ticked_row = None
     try:
         issue = find_dashboard(step) or find_closed_dashboard(step)
         if issue is None:
             return _reject(step, record, NO_TICK, "There is no dashboard.")
-        ticked_row = trace_to_tick(step, issue, record)
+        if record.approval.by_rule:
+            trace_to_push(step, issue, record)
+        else:
+            ticked_row = trace_to_tick(step, issue, record)
         reason_to_wait = _find_reason_to_wait(step, record)
     except Untraced as error:
         return _reject(step, record, str(error), error.detail)
@@ -145,6 +152,9 @@ def _reject(step: Step, record: Record, reason: str, detail: str = "") -> int:
 
 def _postpone(step: Step, record: Record, issue: Issue | None, reason: str) -> int:
     """Let the record wait again, so that its tick stays valid. A later ``settle`` starts it."""
+    if record.approval.by_rule:
+        return _reject(step, record, "It can't be deployed by rule now.", reason)
+
     step.report_error(f"{record.stack} stays queued: nothing was deployed. {reason}")
     step.postponed.add(record.id)
     step.github.create_status(record.id, State.QUEUED, f"Waits for a later run. {reason}")
@@ -166,38 +176,54 @@ def _deploy_and_record(step: Step, gate: Gate, issue: Issue) -> int:
         recorded_at = _record_result(step, result)
         show_result(step, issue, result, recorded_at or step.now())
 
-    if result.outcome == "deployed" and not step.job.is_interrupted():
-        retry_failed_dependents(step, gate.record.stack)
-    succeeded = result.outcome in ("deployed", "in-sync")
+    preview_dependents(step, gate.record.stack, result.outcome)
+    succeeded = result.outcome in ("deployed", "in-sync") or result.is_overtaken
     return Exit.DONE if succeeded and recorded_at else Exit.FAILED
 
 
 def _deploy(step: Step, gate: Gate) -> DeployResult:
     approval = gate.record.approval
-    stack = step.stacks[approval.stack]
+    job, stack = step.job, step.stacks[approval.stack]
+    # Another run may have deployed a source since this job read its outputs.
+    for source in stack.source_ids:
+        job.outputs.forget(source)
+
+    def confirm(fresh: Row) -> str | None:
+        with step.turns.take():
+            return gate.confirm(fresh)
 
     progress = step.context.progress
     progress.set_total(1)
     progress.begin(stack)
-    row = deploy_stack(
-        step.job,
-        stack,
-        approve=lambda _row: Approved(approval.hash, gate.confirm),
-        repair_drift=approval.drift,
-        approved=approval.hash,
-    )
+    with step.turns.give_way():
+        row = deploy_stack(
+            job,
+            stack,
+            approve=lambda _row: Approved(approval.hash, confirm),
+            repair_drift=approval.drift,
+            approved=approval.hash,
+        )
     progress.end(stack, row)
 
     outcome = row.outcome or "failed"
+    refusal = gate.refusal or _explain_blocker(step, row)
     next_row = _report_and_preview_again(step, row, outcome, drift=approval.drift)
     return DeployResult(
         record=gate.record,
         outcome=outcome,
-        row=_drop_terminal_notes(next_row, is_refused=bool(gate.refusal)),
+        row=_drop_terminal_notes(next_row, is_refused=bool(refusal)),
         move_cause=_describe_move(step, row) if outcome == "moved" else "",
         failure=_explain_failure(step, row) if outcome == "failed" else "",
-        refusal=gate.refusal,
+        refusal=refusal,
+        is_overtaken=gate.is_overtaken,
     )
+
+
+def _explain_blocker(step: Step, row: Row) -> str:
+    """Return why the fresh row could not be approved at all, or an empty string."""
+    if row.state == "waiting":
+        return "It waits for outputs of another stack."
+    return " ".join(describe_blocker(row, brief=step.settings.redact))
 
 
 def _report_and_preview_again(step: Step, row: Row, outcome: Outcome, *, drift: bool) -> Row:
@@ -213,7 +239,7 @@ def _report_and_preview_again(step: Step, row: Row, outcome: Outcome, *, drift: 
     next_row = row
     if (is_incomplete or has_upkeep) and not step.job.is_interrupted():
         next_row = preview_stack(step.job, stack, drift=drift)
-    report(step.context, [_translate_retry_advice(step, row)], "deploy")
+    report_rows(step.context, [_translate_retry_advice(step, row)], "deploy")
 
     if step.job.is_interrupted() and (is_incomplete or next_row.reason or next_row.drift_reason):
         reason = _OUT_OF_TIME if step.time_limit.reached else _CANCELLED
@@ -271,7 +297,9 @@ def _record_result(step: Step, result: DeployResult) -> datetime | None:
         step.result.add_refusal(record.stack, record.approval.ticker, result.refusal)
 
     step.result.deployments.append(record.to_document(result.outcome, note))
-    if state is State.ERROR:
+    if result.is_overtaken:
+        step.notice(f"{record.stack}: {note}")
+    elif state is State.ERROR:
         step.report_error(f"{record.stack}: {note}")
     try:
         return set_status(step, record, state, result.failure or note).created_at

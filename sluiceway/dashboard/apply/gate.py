@@ -8,8 +8,20 @@ from secrets import token_hex
 
 from sluiceway.dashboard.apply.tracing import TickedRow
 from sluiceway.dashboard.body.comparing import check_ticked_text
-from sluiceway.dashboard.commits.freshness import OUTDATED
-from sluiceway.dashboard.deployments.records import Record, read_own_statuses, set_status
+from sluiceway.dashboard.commits.freshness import OUTDATED, find_outdated_stacks
+from sluiceway.dashboard.deployments.by_rule import (
+    FAILED_BEFORE,
+    LATER_COMMIT,
+    has_failed_before,
+    is_allowed_by_rule,
+)
+from sluiceway.dashboard.deployments.records import (
+    Record,
+    group_by_stack,
+    read_own_statuses,
+    read_records,
+    set_status,
+)
 from sluiceway.dashboard.deployments.rules import TickerCheck, read_current_rules
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import State
@@ -20,10 +32,13 @@ from sluiceway.model.rows import Row
 class Gate:
     """Decides whether one record may be deployed, and remembers why not."""
 
-    def __init__(self, step: Step, record: Record, ticked: TickedRow) -> None:
+    def __init__(self, step: Step, record: Record, ticked: TickedRow | None) -> None:
+        """``ticked`` is None for a record by rule."""
         self.record = record
         self.refusal = ""
-        """Why the tick deploys nothing."""
+        """Why the record deploys nothing."""
+        self.is_overtaken = False
+        """True if a record by rule was refused only because a later push decides instead."""
         self.reason_to_wait = ""
         """Why the record is left for a later run."""
 
@@ -35,9 +50,15 @@ class Gate:
     def confirm(self, fresh: Row) -> str | None:
         """Return why the previewed row must not be deployed. Otherwise claim the record."""
         try:
-            self.refusal = self._check_text(fresh) or self._check_rules() or ""
+            if self._ticked is None:
+                self.refusal = self._check_auto_deploy(fresh) or ""
+            else:
+                self.refusal = self._check_text(self._ticked, fresh) or self._check_rules() or ""
         except DashboardError as error:
-            self.reason_to_wait = str(error)
+            if self._ticked is None:
+                self.refusal = str(error)
+            else:
+                self.reason_to_wait = str(error)
         if self.refusal or self.reason_to_wait:
             return f"Nothing was deployed. {self.refusal or self.reason_to_wait}"
 
@@ -74,8 +95,21 @@ class Gate:
             )
         self._is_claimed = True
 
-    def _check_text(self, fresh: Row) -> str | None:
-        ticked = self._ticked
+    def _check_auto_deploy(self, fresh: Row) -> str | None:
+        """Return why the row must not go out by rule. Nothing that a job can write allows it."""
+        step, stack = self._step, self.record.stack
+        if not is_allowed_by_rule(fresh):
+            return "`autoDeploy` does not allow what the deploy's own preview shows."
+        if has_failed_before(step, group_by_stack(read_records(step)).get(stack, ()), fresh.hash):
+            return FAILED_BEFORE
+
+        rules = read_current_rules(step)
+        if stack in rules.outdated or find_outdated_stacks(step, {stack: ""}):
+            self.is_overtaken = True
+            return LATER_COMMIT
+        return rules.check_rule(step.stacks[stack])
+
+    def _check_text(self, ticked: TickedRow, fresh: Row) -> str | None:
         return check_ticked_text(ticked.row, fresh, self._step.settings, ticked.body_size)
 
     def _check_rules(self) -> str | None:

@@ -1,8 +1,11 @@
-"""Traces a deployment record back to a user's tick in the issue's edit history.
+"""Traces a deployment record back to a user's tick in the issue's edit history, or to a push.
 
 Any job of the repo can create a record, so its payload proves nothing. The editor and time of an
 edit can't be forged, though. A tick belongs to the first record that its row names afterwards.
 Records can be deleted but edits can't, so each tick counts only once.
+
+A record by rule has no such proof, and needs none: the gate judges its fresh preview by the default
+branch's rules. It is traced to the push that this job runs for, and to the row of that run's scan.
 
 In the lists of edits, the newest comes first.
 """
@@ -22,7 +25,8 @@ from sluiceway.dashboard.body.authorship import SCAN_AND_TICK
 from sluiceway.dashboard.body.comparing import HIDDEN, may_be_hidden
 from sluiceway.dashboard.body.rows import utf16_length
 from sluiceway.dashboard.body.ticks import find_open_tick
-from sluiceway.dashboard.deployments.records import Record, draw_record_row
+from sluiceway.dashboard.deployments.by_rule import may_deploy_by_rule
+from sluiceway.dashboard.deployments.records import Approval, Record, draw_record_row
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import Issue
 from sluiceway.dashboard.issue.edit_history import MAX_EDITS, get_cached_edits, read_edits
@@ -30,6 +34,7 @@ from sluiceway.dashboard.issue.writing import update_board
 from sluiceway.dashboard.workflow.step import Step
 
 NO_TICK = "This record can't be traced to a tick."
+NO_RULE = "This record can't be traced to a push that deploys by rule."
 
 
 class Untraced(DashboardError):
@@ -69,6 +74,43 @@ def trace_to_tick(step: Step, issue: Issue, record: Record) -> TickedRow:
 
     bodies = [edit.body or "" for edit in earlier_edits if _contains_row(edit, row)]
     return TickedRow(row, body_size=max(map(utf16_length, bodies)))
+
+
+def trace_to_push(step: Step, issue: Issue, record: Record) -> None:
+    """Check that this run opened a record by rule for a row that its scan had marked.
+
+    Raises ``Untraced`` if it did not, and another ``DashboardError`` if GitHub can't tell.
+    """
+    attempt = step.run.require_attempt()
+    expected = Approval(record.stack, record.approval.hash, "", "", attempt, by_rule=True)
+    if not may_deploy_by_rule(step) or record.approval != expected or record.sha != step.run.sha:
+        raise Untraced(NO_RULE, "It is not from the first attempt of this push's run.")
+
+    edits = get_cached_edits(step, issue)
+    if not _follows_marked_row(edits, record):
+        edits, complete = read_edits(step, issue)
+        if not complete and not _follows_marked_row(edits, record):
+            edits, _ = read_edits(step, issue, MAX_EDITS)
+
+    naming_index = _find_naming_edit(edits, record)
+    if naming_index is None or not _follows_marked_row(edits, record):
+        raise Untraced(NO_RULE, "No scan of this run has marked its row.")
+    _require_dependencies(step, record, parse_body(edits[naming_index].body or ""))
+
+
+def _follows_marked_row(edits: Sequence[IssueEdit], record: Record) -> bool:
+    """Check that the record is the first one that the row names after our bot has marked it."""
+    naming_index = _find_naming_edit(edits, record)
+    if naming_index is None:
+        return False
+
+    for edit in edits[naming_index + 1 :]:
+        row = _get_row(edit, record.stack)
+        if edit.body is None or (row is not None and row.state in WORKING_STATES):
+            return False
+        if edit.by_us and row is not None and row.rule_run == str(record.approval.attempt.run):
+            return row.hash == record.approval.hash
+    return False
 
 
 def _load_edits(step: Step, issue: Issue, record: Record) -> list[IssueEdit]:

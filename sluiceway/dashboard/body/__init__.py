@@ -3,7 +3,8 @@
 This package is pure. It uses no network, clock, environment or file.
 
 - ``markers``, ``rows`` and ``board`` define the data that a body stores.
-- ``drawing`` turns a preview into a row, and ``building`` turns a board into a body.
+- ``drawing`` turns a preview into a row, with the help of ``remarks`` and ``redaction``.
+- ``building`` turns a board into a body.
 - ``parsing`` reads a body back, and ``merging`` combines concurrent edits of it.
 - ``ticks`` finds out who ticked a box, and ``authorship`` whether our bot drew that row.
 - ``comparing`` checks that the ticked row showed what a deploy would really do.
@@ -21,8 +22,6 @@ from sluiceway.dashboard.body.board import (
 )
 from sluiceway.dashboard.body.building import TooLarge, build_body
 from sluiceway.dashboard.body.drawing import (
-    PublicReason,
-    describe_failure,
     draw_deploying_row,
     draw_queued_row,
     draw_row,
@@ -31,6 +30,7 @@ from sluiceway.dashboard.body.formatting import BodySettings
 from sluiceway.dashboard.body.history import IssueEdit
 from sluiceway.dashboard.body.merging import MergedBody, merge_bodies
 from sluiceway.dashboard.body.parsing import is_dashboard, is_same_body, parse_body
+from sluiceway.dashboard.body.redaction import PublicReason, describe_failure
 from sluiceway.dashboard.body.rows import (
     KNOWN_STATES,
     MAX_BODY_SIZE,

@@ -38,6 +38,7 @@ class RecentDeploy:
     at: datetime
     ticker: str
     run: str
+    by_rule: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +57,10 @@ class Board:
     """The stacks whose rows were duplicated, cut off or out of place."""
     version: str | None = VERSION
     """The version that the root marker names. None if there is no root marker."""
+    undeclared: tuple[str, ...] = ()
+    """The stacks that were deployed and have lost their entry, sorted by id."""
+    notified: frozenset[str] = frozenset()
+    """Opaque keys of the current drift and failures that a comment has already announced."""
 
     @property
     def ticked_rows(self) -> list[DashboardRow]:
@@ -138,6 +143,8 @@ def apply_scan(  # noqa: PLR0913 - the facts of one scan, passed by keyword
         rescan=rescan,
         recent=board.recent,
         damaged=tuple(damaged),
+        undeclared=board.undeclared,
+        notified=board.notified,
     )
     stale = [row.stack for row in board.ticked_rows if not is_ticked(rows.get(row.stack), row.hash)]
     return BoardAfterScan(new_board, sorted_unique(stale))

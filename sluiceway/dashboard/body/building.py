@@ -38,6 +38,7 @@ _SECTIONS = (
     ("Deploying", ("deploying", "queued")),
     ("Pending", ("pending",)),
     ("Drifted", ("drift",)),
+    ("Waiting for outputs", ("waiting",)),
     ("Preview failed", ("preview-failed",)),
     ("Found, but not set up", ("skipped",)),
 )
@@ -46,6 +47,11 @@ _DELETES_DISCOUNT = 10
 _MAX_DAYS_BETWEEN_SCANS = 7
 """No usual schedule leaves a longer gap between full scans, so the body points one out."""
 _MAX_NAMED_TICKERS = 3
+_UNDECLARED_ADVICE = (
+    "These stacks were deployed and have lost their entry. Nothing of them was deleted. If a stack "
+    "was renamed, or is managed elsewhere now, list its old id under `ignore`, and don't destroy "
+    "it. To delete what it deployed, restore its entry with `destroy: true`."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,6 +69,7 @@ def build_body(board: Board, settings: BodySettings) -> str | TooLarge:
         return body
 
     draft.shorten_to(TARGET_BODY_SIZE)
+    draft.drop_undeclared_stacks()
     draft.use_brief_texts()
     draft.use_minimal_texts()
 
@@ -100,12 +107,13 @@ class _Draft:
         self._texts = {row.stack: row.texts[0] for row in self._rows}
         recent = board.recent[: settings.recently_deployed]
         self._recent_lines = [_format_recent_deploy(deploy, settings) for deploy in recent]
+        self._undeclared_lines = list(map(_format_undeclared_stack, board.undeclared))
 
     def render(self, *, longest_header: bool = False) -> str:
         """Return the body. With ``longest_header``, its header says that all rows are shortened."""
         rows, settings = self._rows, self._settings
         paragraphs = [
-            str(_make_root_marker(self._root)),
+            str(_make_root_marker(self._root, self._board.notified)),
             _describe_dashboard(settings),
             _describe_counts(rows),
             *_describe_deletes(rows),
@@ -124,6 +132,9 @@ class _Draft:
             paragraphs.append(f"{box}{RESCAN_LABEL} {Marker('rescan')}")
 
         paragraphs += _format_sections(rows, settings, self._texts)
+        if self._undeclared_lines:
+            lines = "\n".join(self._undeclared_lines)
+            paragraphs += ["## No longer declared", _UNDECLARED_ADVICE, lines]
         if self._recent_lines:
             paragraphs += ["## Recently deployed", "\n".join(self._recent_lines)]
         return "\n\n".join(paragraphs) + "\n"
@@ -146,6 +157,12 @@ class _Draft:
                 excess -= self._use_if_shorter(shortening.row, shortening.text)
             else:
                 excess -= utf16_length(self._recent_lines.pop()) + 1
+
+    def drop_undeclared_stacks(self) -> None:
+        """Drop the lines that don't fit. Otherwise renaming many stacks could stop every scan."""
+        excess = utf16_length(self.render(longest_header=True)) - BRIEF_ROWS_ABOVE
+        while excess > 0 and self._undeclared_lines:
+            excess -= utf16_length(self._undeclared_lines.pop()) + 1
 
     def use_brief_texts(self) -> None:
         excess = utf16_length(self.render(longest_header=True)) - BRIEF_ROWS_ABOVE
@@ -177,7 +194,7 @@ class _Draft:
         return row.short or self._texts[row.stack] != row.texts[0]
 
 
-def _make_root_marker(root: Root) -> Marker:
+def _make_root_marker(root: Root, notified: frozenset[str]) -> Marker:
     keys = {
         "v": VERSION,
         "scan-sha": root.scan_sha,
@@ -186,6 +203,7 @@ def _make_root_marker(root: Root) -> Marker:
         "full-scan-at": format_timestamp(root.full_scan_at) if root.full_scan_at else "",
         "project": root.project,
         "unconfigured": "1" if root.unconfigured else "",
+        "notified": ",".join(sorted(notified)),
     }
     return Marker("dashboard", {key: value for key, value in keys.items() if value})
 
@@ -324,9 +342,17 @@ def _format_unlisted_rows(texts: Sequence[str]) -> Iterator[str]:
         yield "\n".join(visible)
 
 
+def _format_undeclared_stack(stack: str) -> str:
+    marker = Marker("undeclared", {"stack": stack})
+    return f"{BULLET}{code_span(stack)}: no longer declared {marker}"
+
+
 def _format_recent_deploy(deploy: RecentDeploy, settings: BodySettings) -> str:
     parts = [code_span(deploy.stack), settings.format_time(deploy.at)]
     keys = {"stack": deploy.stack, "at": format_timestamp(deploy.at)}
+    if deploy.by_rule:
+        parts.append("by rule")
+        keys["rule"] = "1"
     if deploy.ticker:
         parts.append(f"by {code_span(deploy.ticker)}")
         keys["by"] = deploy.ticker

@@ -18,6 +18,8 @@ from sluiceway.dashboard.body.formatting import BodySettings, code_span
 from sluiceway.dashboard.body.markers import split_marker, strip_marker
 from sluiceway.dashboard.body.parsing import split_lines
 from sluiceway.dashboard.body.rows import TARGET_BODY_SIZE, UNTICKED, DashboardRow, utf16_length
+from sluiceway.model.changes import Change, Edit
+from sluiceway.model.order import natural_key
 from sluiceway.model.rows import Row
 
 DIFFERS = "The row that was ticked did not show what a deploy would do."
@@ -51,6 +53,8 @@ _CHANGE_LINE = re.compile(
 )
 _MANAGER_REMARK = re.compile(r" \((?:owned by|from) `[^`]*`\)$")
 _MANAGER_NAME = re.compile(r"(?<=- by )`[^`]*`$")
+_EDIT_SIGN = re.compile(r"(?<=  - `)[+-] ")
+_DRIFT_WORD = re.compile(r"(?<=  - )(?:added|removed) (?=`)")
 _LEGACY_MANAGER_LINE = re.compile(r"  - by `[^`]+`: (?P<fields>`[^`]+`(?:, `[^`]+`)*+)")
 
 # Patterns for the text above a row.
@@ -113,7 +117,35 @@ def check_ticked_text(
             size_with_summary = body_size + utf16_length(forms.summary) + _SIZE_TOLERANCE
             had_room = size_with_summary <= TARGET_BODY_SIZE
             return HIDES_DELETES if is_destructive and had_room else None
-    return DIFFERS
+    return None if _matches_edit_per_key(content, fresh, settings) else DIFFERS
+
+
+def _matches_edit_per_key(content: _RowContent, fresh: Row, settings: BodySettings) -> bool:
+    """Check for the row of an earlier version, whose adapter had one line for each changed key.
+
+    The fresh row's edits may no longer say whether a key is added or removed, so that is ignored.
+    """
+    edits = [edit for change in (*fresh.changes, *(fresh.drift or ())) for edit in change.edits]
+    if all(edit.keys == (edit.path,) for edit in edits):
+        return False
+
+    changes = tuple(map(_with_edit_per_key, fresh.changes))
+    drift = None if fresh.drift is None else tuple(map(_with_edit_per_key, fresh.drift))
+    forms = draw_all_forms(replace(fresh, changes=changes, drift=drift), settings, legacy=True)
+
+    lines = [
+        _EDIT_SIGN.sub("~ ", _DRIFT_WORD.sub("changed ", line)) for line in content.change_lines
+    ]
+    return _matches_any(replace(content, change_lines=tuple(lines)), [forms.full], fresh.stack)
+
+
+def _with_edit_per_key(change: Change) -> Change:
+    if not change.edits:
+        return change
+    values = {value.path: (value,) for value in change.values}
+    keys = sorted(change.changed_keys, key=natural_key)
+    edits = [Edit("change", key, (key,), values.get(key, ())) for key in keys]
+    return replace(change, edits=tuple(edits))
 
 
 def _matches_any(content: _RowContent, fresh_texts: Sequence[str], stack: str) -> bool:

@@ -7,14 +7,12 @@ that names only deletes and replaces, and as a single line.
 or folds changes, ticks on rows that an earlier version drew are refused.
 """
 
-import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import NamedTuple
 
 from sluiceway.dashboard.body.formatting import (
-    RETRY_DEPLOY,
     BodySettings,
     code_span,
     format_link,
@@ -23,6 +21,8 @@ from sluiceway.dashboard.body.formatting import (
     truncate,
 )
 from sluiceway.dashboard.body.markers import Marker, format_timestamp
+from sluiceway.dashboard.body.redaction import PublicReason, redact_failure, redact_reason
+from sluiceway.dashboard.body.remarks import list_remarks, summarise_notes
 from sluiceway.dashboard.body.rows import (
     BULLET,
     DEPLOYABLE_STATES,
@@ -37,9 +37,14 @@ from sluiceway.dashboard.body.rows import (
     get_failure_keys,
     utf16_length,
 )
-from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, get_note_id
+from sluiceway.model.notes import (
+    BLOCKED,
+    CLUSTER_NOT_TIED,
+    NEEDS_APPROVAL,
+    VALUES_NOT_COVERED,
+    get_note_id,
+)
 from sluiceway.model.order import code_unit_key
-from sluiceway.model.reasons import Kind, Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.text import format_count
 from sluiceway.model.value_lines import without_values
@@ -56,29 +61,6 @@ from sluiceway.reports.view import ObjectView, RowView
 _MAX_NAMED_DEPENDENCIES = 3
 """A queued row that waits for more stacks only counts them."""
 
-_REDACTED_REASONS: dict[Kind, str] = {
-    "tool-error": "The tool ended with an error",
-    "timed-out": "The time limit ran out",
-    "unreadable-output": "The tool's output can't be read",
-    "output-too-large": "The tool printed too much",
-    "unknown-step": "The tool printed a step that is not known",
-    "tool-missing": "The tool is missing",
-    "tool-too-old": "The tool is too old",
-    "preparation-failed": "The preparation failed",
-    "internal-error": "Sluiceway itself failed",
-}
-"""These sentences are stored in markers and recognised later, so they must not change."""
-_REDACTED_REASON = re.compile(
-    rf"(?:{'|'.join(map(re.escape, _REDACTED_REASONS.values()))})"
-    # The optional detail and exit code, as in " (conflict, exit code 1)".
-    r"(?: \([a-z-]*(?:, )?(?:exit code -?\d+)?\))?\."
-)
-
-
-@dataclass(frozen=True, slots=True)
-class PublicReason(Reason):
-    """A reason that names nothing but stacks, so that even a redacted dashboard shows it."""
-
 
 class RowForms(NamedTuple):
     """Every text that the row of a preview can have, without its notes and links."""
@@ -89,18 +71,28 @@ class RowForms(NamedTuple):
     minimal: str
 
 
-def draw_row(
-    row: Row, settings: BodySettings, *, preview_url: str = "", failed: FailedDeploy | None = None
+def draw_row(  # noqa: PLR0913 - what the row shows beside its preview, passed by keyword
+    row: Row,
+    settings: BodySettings,
+    *,
+    preview_url: str = "",
+    changes_url: str = "",
+    failed: FailedDeploy | None = None,
+    rule_run: str = "",
 ) -> DashboardRow:
     """Draw the result of a preview or a deploy.
 
-    ``preview_url`` is the page with the full preview. ``failed`` is the last deploy, if it failed.
+    ``preview_url`` is the page with the full preview, and ``changes_url`` the one with the code that
+    changed since the last deploy. ``failed`` is that deploy, if it failed. ``rule_run`` is the id
+    of the run that may deploy the stack by rule.
     """
     drawer = _RowDrawer(
         _apply_outcome(row),
         settings,
         preview_url=preview_url,
-        failed=_redact_failure(failed, settings),
+        changes_url=changes_url,
+        failed=redact_failure(failed, settings),
+        rule_run=rule_run,
     )
     return drawer.draw()
 
@@ -139,12 +131,6 @@ def draw_queued_row(
     )
 
 
-def describe_failure(reason: Reason, settings: BodySettings) -> str:
-    """Return the ``reason`` of a ``FailedDeploy``. It has no names if the dashboard is redacted."""
-    sentence = _redact_reason(reason, settings)
-    return truncate(translate_advice(sentence, settings, again=RETRY_DEPLOY))
-
-
 def _draw_working_row(  # noqa: PLR0913 - the arguments of its two callers, and how they differ
     stack: str,
     deployment: Deployment,
@@ -161,11 +147,12 @@ def _draw_working_row(  # noqa: PLR0913 - the arguments of its two callers, and 
         keys["by"] = deployment.ticker
     if deployment.run:
         keys["run"] = deployment.run
-    marker = Marker("row", keys | get_failure_keys(_redact_failure(failed, settings)))
+    marker = Marker("row", keys | get_failure_keys(redact_failure(failed, settings)))
 
     short_headline = f"{BULLET}**{code_span(stack)}**: {state}"
     since = settings.format_time(deployment.at)
-    headline = f"{short_headline} since {since}, ticked by {code_span(deployment.ticker)}{suffix}"
+    approval = "by rule" if deployment.by_rule else f"ticked by {code_span(deployment.ticker)}"
+    headline = f"{short_headline} since {since}, {approval}{suffix}"
 
     brief_marker = Marker("row", required_keys | get_failure_keys(failed, with_reason=False))
     minimal_marker = Marker("row", required_keys)
@@ -180,7 +167,7 @@ def _draw_working_row(  # noqa: PLR0913 - the arguments of its two callers, and 
 def _apply_outcome(row: Row) -> Row:
     """Return the state in which a deploy left its stack. A failure leaves nothing to approve."""
     if row.outcome in {"deployed", "in-sync"}:
-        about_approval = (VALUES_NOT_COVERED, CLUSTER_NOT_TIED)
+        about_approval = (VALUES_NOT_COVERED, CLUSTER_NOT_TIED, NEEDS_APPROVAL)
         notes = tuple(note for note in row.notes if get_note_id(note) not in about_approval)
         return replace(
             row,
@@ -197,45 +184,28 @@ def _apply_outcome(row: Row) -> Row:
     return row
 
 
-def _redact_reason(reason: Reason, settings: BodySettings) -> str:
-    """Return the text of a reason, or a fixed sentence for its kind on a redacted dashboard."""
-    if not settings.redact or isinstance(reason, PublicReason):
-        return reason.text
-
-    details: list[str] = []
-    if reason.detail:
-        details.append(reason.detail)
-    if reason.exit_code is not None:
-        details.append(f"exit code {reason.exit_code}")
-    sentence = _REDACTED_REASONS[reason.kind]
-    return f"{sentence} ({', '.join(details)})." if details else f"{sentence}."
-
-
-def _redact_failure(failed: FailedDeploy | None, settings: BodySettings) -> FailedDeploy | None:
-    """Redact a reason that was carried over from before ``redact`` was turned on."""
-    if failed and settings.redact and not _REDACTED_REASON.fullmatch(failed.reason):
-        return replace(failed, reason="The log of the run says why.")
-    return failed
-
-
 class _RowDrawer:
     """Draws the forms of one previewed stack. With ``full`` false, a method draws the summary."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 - the arguments of draw_row
         self,
         row: Row,
         settings: BodySettings,
         *,
         preview_url: str = "",
+        changes_url: str = "",
         failed: FailedDeploy | None = None,
         legacy: bool = False,
+        rule_run: str = "",
     ) -> None:
         self._row = row
         # A redacted row counts objects by type, so it needs no groups.
         self._view = RowView(without_values(row), legacy=legacy or settings.redact)
         self._settings = settings
         self._preview_url = preview_url
+        self._changes_url = changes_url
         self._failed = failed
+        self._rule_run = rule_run
 
         # After a failed deploy, only another deploy can confirm that the workloads run, because a
         # preview does not see everything that a deploy waits for.
@@ -274,17 +244,18 @@ class _RowDrawer:
 
         counts = format_counts(self._view.counts)
         destination = "" if self._settings.redact else format_destination(self._row, code_span)
-        headline = self._draw_headline(*counts, destination, self._link_to_preview())
+        parts = (*counts, destination, self._link_to_preview())
+        headline = self._draw_headline(*parts, self._link_to_changes())
         details = self._draw_details(full=True, list_notes=True)
         texts = [format_row(headline, self._make_marker(with_reason=True), details)]
 
-        # A summary loses its notes before it loses its deletes.
+        # A summary loses its notes and the link to the code before it loses its deletes.
         summary = self._draw_details(full=False, list_notes=True)
         summary_without_notes = self._draw_details(full=False, list_notes=False)
         short_headline = self._draw_headline(*counts, FAILED_LABEL if self._failed else "")
         for text in (
             format_row(headline, marker, summary, short=True),
-            format_row(headline, marker, summary_without_notes, short=True),
+            format_row(self._draw_headline(*parts), marker, summary_without_notes, short=True),
             format_row(short_headline, marker, short=True),
         ):
             if utf16_length(text) < utf16_length(texts[-1]):
@@ -319,6 +290,9 @@ class _RowDrawer:
             "unseen": int(isinstance(row.reason, PublicReason)),
             "unready": int(self._unready),
             "repair": int(self._has_box and row.refreshed and not view.drift),
+            "blocked": row.blocked_by,
+            "rule": self._rule_run,
+            "destroyed": int(row.state == "in-sync" and row.stack in self._settings.retiring),
         }
         keys = {"stack": row.stack, "state": "skipped" if row.skipped else row.state}
         return keys | {key: str(value) for key, value in optional.items() if value}
@@ -335,14 +309,21 @@ class _RowDrawer:
         label = "log of the run" if self._row.state == "preview-failed" else "full preview"
         return format_link(label, self._preview_url)
 
+    def _link_to_changes(self) -> str:
+        if not self._changes_url or self._row.state != "pending":
+            return ""
+        return format_link("code since the last deploy", self._changes_url)
+
     def _draw_details(self, *, full: bool, list_notes: bool) -> list[str]:
         """Return the lines below the headline."""
         view = self._view
+        is_brief = self._settings.redact or not list_notes
         lines = [
             *self._list_destructive_changes(full=full),
             *self._list_failures(full=full),
             *self._explain_box(),
-            *self._list_notes(only_count=self._settings.redact or not list_notes),
+            *list_remarks(self._row, self._settings, rule_run=self._rule_run, brief=is_brief),
+            *self._list_notes(only_count=is_brief),
         ]
 
         other_count = len(self._row.changes) - len(view.destructive)
@@ -365,7 +346,7 @@ class _RowDrawer:
 
     def _list_failures(self, *, full: bool) -> Iterator[str]:
         for label, reason in self._view.reasons:
-            sentence = translate_advice(_redact_reason(reason, self._settings), self._settings)
+            sentence = translate_advice(redact_reason(reason, self._settings), self._settings)
             yield f"- {label}: {format_message(sentence if full else truncate(sentence))}"
         if self._failed:
             yield self._format_failed_deploy(self._failed, full=full)
@@ -386,7 +367,8 @@ class _RowDrawer:
         if self._unready and self._upkeep and self._has_box:
             yield "- A tick waits until its workloads run. Stacks that depend on it wait for that."
 
-        if row.hash is None and row.state in DEPLOYABLE_STATES and self._settings.has_boxes:
+        lacks_hash = row.hash is None and row.state in DEPLOYABLE_STATES and not row.blocked_by
+        if lacks_hash and self._settings.has_boxes:
             if row.state == "drift" and row.drift_checked and row.outcome in (None, "refused"):
                 cause = "no deploy repairs this"
             else:
@@ -395,20 +377,14 @@ class _RowDrawer:
 
     def _list_notes(self, *, only_count: bool) -> list[str]:
         notes = self._row.notes
+        if self._row.blocked_by:
+            notes = tuple(note for note in notes if get_note_id(note) != BLOCKED)
         if not notes:
             return []
-        if not only_count:
-            sentences = [translate_advice(note, self._settings) for note in notes]
-            return [f"- Note: {format_message(sentence)}" for sentence in sentences]
-
-        # These two notes limit what a tick guarantees, so their gist always stays.
-        line = f"- {format_count(len(notes), 'note')}, not listed here."
-        note_ids = set(map(get_note_id, notes))
-        if VALUES_NOT_COVERED in note_ids:
-            line += " A tick does not cover values."
-        if CLUSTER_NOT_TIED in note_ids:
-            line += " A tick is tied to no cluster."
-        return [line]
+        if only_count:
+            return [summarise_notes(notes)]
+        sentences = [translate_advice(note, self._settings) for note in notes]
+        return [f"- Note: {format_message(sentence)}" for sentence in sentences]
 
     def _list_other_changes(self) -> Iterator[str]:
         view, redact = self._view, self._settings.redact

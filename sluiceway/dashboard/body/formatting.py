@@ -37,6 +37,8 @@ class BodySettings:
     """The path of ``sluiceway.yaml`` in the repo. Empty if the project has none."""
     tickers: str | tuple[str, ...] | None = "write"
     """The lowest role that may tick, or a list of logins. None if it differs between stacks."""
+    retiring: frozenset[str] = frozenset()
+    """The stacks that have ``destroy``."""
 
     @property
     def has_boxes(self) -> bool:

@@ -6,7 +6,7 @@ edit history shows afterwards what was overwritten, and a three-way merge restor
 edit.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 
 from sluiceway.dashboard.body.board import Board, Root, sort_recent_deploys
@@ -64,7 +64,19 @@ def _merge_boards(base: Board, their_board: Board, our_board: Board) -> Board:
         rows=rows,
         rescan=our_board.rescan if their_board.rescan == base.rescan else their_board.rescan,
         recent=sort_recent_deploys((*our_board.recent, *their_board.recent)),
+        undeclared=sorted_unique(
+            _merge_sets(base.undeclared, their_board.undeclared, our_board.undeclared)
+        ),
+        notified=_merge_sets(base.notified, their_board.notified, our_board.notified),
     )
+
+
+def _merge_sets(
+    base_items: Iterable[str], their_items: Iterable[str], our_items: Iterable[str]
+) -> frozenset[str]:
+    """Apply their additions and removals to our items."""
+    before, after = frozenset(base_items), frozenset(their_items)
+    return (frozenset(our_items) - (before - after)) | (after - before)
 
 
 def _merge_rows(

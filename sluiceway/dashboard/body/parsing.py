@@ -57,6 +57,8 @@ def parse_body(body: str) -> Board:
         recent=sort_recent_deploys(parser.recent),
         damaged=sorted_unique(parser.damaged),
         version=version,
+        undeclared=sorted_unique(parser.undeclared),
+        notified=_parse_notified(root_marker),
     )
 
 
@@ -98,6 +100,11 @@ def _parse_root(marker: Marker) -> Root:
     )
 
 
+def _parse_notified(root_marker: Marker | None) -> frozenset[str]:
+    keys = root_marker.keys.get("notified", "") if root_marker else ""
+    return frozenset(filter(None, keys.split(",")))
+
+
 @dataclass
 class _OpenRow:
     """A row whose ``end`` marker has not been read yet."""
@@ -118,6 +125,7 @@ class _Parser:
         self.rows: dict[str, DashboardRow] = {}
         self.damaged: set[str] = set()
         self.recent: list[RecentDeploy] = []
+        self.undeclared: list[str] = []
         self.rescan = False
 
         self._open_row: _OpenRow | None = None
@@ -143,7 +151,7 @@ class _Parser:
             self._read_row_start(line.rstrip(" \t"), marked)
         elif marked.marker.kind == "end":
             self._read_row_end(line.rstrip(" \t"), marked)
-        elif marked.marker.kind in {"dashboard", "rescan", "deployed"}:
+        elif marked.marker.kind in {"dashboard", "rescan", "deployed", "undeclared"}:
             self._abandon_open_row()
             self._read_other_marker(marked)
         else:
@@ -212,11 +220,17 @@ class _Parser:
         if kind == "rescan" and marked.text.startswith(_TICKED_BOXES):
             self.rescan = True
 
+        if kind == "undeclared" and "stack" in keys:
+            self.undeclared.append(keys["stack"])
+
         if kind == "deployed" and "stack" in keys:
             deployed_at = parse_timestamp(keys.get("at", ""))
             if deployed_at:
                 ticker, run = keys.get("by", ""), keys.get("run", "")
-                self.recent.append(RecentDeploy(keys["stack"], deployed_at, ticker, run))
+                deploy = RecentDeploy(
+                    keys["stack"], deployed_at, ticker, run, by_rule="rule" in keys
+                )
+                self.recent.append(deploy)
 
     def _add_row(self, marker: Marker, lines: list[str]) -> None:
         stack = marker.keys["stack"]

@@ -30,7 +30,16 @@ MAX_BODY_SIZE = 65_536
 TARGET_BODY_SIZE = 58_000
 """A body is shortened to this size, so that later notes and rows still fit."""
 
-KNOWN_STATES = ("deploying", "queued", "pending", "drift", "preview-failed", "in-sync", "skipped")
+KNOWN_STATES = (
+    "deploying",
+    "queued",
+    "pending",
+    "drift",
+    "waiting",
+    "preview-failed",
+    "in-sync",
+    "skipped",
+)
 """A row in another state was written by a later version, and is carried over unchanged."""
 WORKING_STATES = ("deploying", "queued")
 """The stack has an open deployment record."""
@@ -87,6 +96,7 @@ class Deployment:
     run: str
     behind: tuple[str, ...] = ()
     """The stacks that a queued record waits for."""
+    by_rule: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,6 +180,21 @@ class DashboardRow:
     def unseen(self) -> bool:
         """Whether the row replaces a preview that no run could make, and so asks for a scan."""
         return "unseen" in self.marker.keys
+
+    @property
+    def blocked(self) -> bool:
+        """Whether ``hold``, ``protect`` or a refused ``destroy`` keeps the row from having a box."""
+        return "blocked" in self.marker.keys
+
+    @property
+    def rule_run(self) -> str | None:
+        """The id of the run that may deploy the stack by rule, because its push touched it."""
+        return self.marker.keys.get("rule")
+
+    @property
+    def destroyed(self) -> bool:
+        """Whether the stack has ``destroy``, and nothing of it is left."""
+        return "destroyed" in self.marker.keys
 
     @property
     def deployable(self) -> bool:

@@ -51,20 +51,22 @@ def find_changes_since_scan(step: Step, board: Board) -> tuple[set[str], str]:
     if scanned_sha == step.run.sha:
         return set(), ""
 
-    if scanned_sha not in step.changed_stacks_cache:
-        step.changed_stacks_cache[scanned_sha] = _compare_with_checkout(step, scanned_sha)
-    return step.changed_stacks_cache[scanned_sha]
-
-
-def _compare_with_checkout(step: Step, scanned_sha: str) -> tuple[set[str], str]:
-    comparison = step.github.compare(scanned_sha, step.run.sha)
-    if comparison is None or comparison.files is None:
+    touched = find_touched_since(step, scanned_sha)
+    if touched is None:
         return set(step.stacks), "GitHub can't tell what changed"
+    if touched.shared_file is None:
+        return touched.stacks, ""
+    return touched.stacks, f"{make_visible(touched.shared_file)} belongs to no single stack"
 
-    stacks, shared_file = _match_files(step, comparison.files)
-    if shared_file is None:
-        return stacks, ""
-    return stacks, f"{make_visible(shared_file)} belongs to no single stack"
+
+def find_touched_since(step: Step, sha: str) -> TouchedStacks | None:
+    """Return the stacks that changed from ``sha`` to this checkout. None if GitHub can't tell."""
+    if sha not in step.touched_stacks_cache:
+        comparison = step.github.compare(sha, step.run.sha)
+        files = comparison.files if comparison else None
+        step.touched_stacks_cache[sha] = None if files is None else _match_files(step, files)
+    touched = step.touched_stacks_cache[sha]
+    return TouchedStacks(*touched) if touched else None
 
 
 def is_superseded(step: Step, board: Board, stack: str, sha: str | None = None) -> bool:

@@ -1,9 +1,9 @@
 """Reads and writes deployment records, which are the lock and the history of a stack's deploys.
 
 A record is a GitHub deployment of our bot with the task ``sluiceway:STACK``. Its payload describes
-the tick, and its statuses go from ``queued`` through ``in_progress`` to a result. A status links to
-the run attempt that owns the record. GitHub has no locks, so after each write a run reads again,
-and the oldest record or status wins.
+the tick, or says that the deploy is by rule. Its statuses go from ``queued`` through
+``in_progress`` to a result. A status links to the run attempt that owns the record. GitHub has no
+locks, so after each write a run reads again, and the oldest record or status wins.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -65,6 +65,8 @@ class Approval:
     drift: bool = False
     behind: Mapping[str, int] = field(default_factory=dict)
     """The ids of the records that must succeed first, by stack."""
+    by_rule: bool = False
+    """True if ``autoDeploy`` approves the row. ``ticker`` and ``ticked_at`` are then empty."""
 
     @classmethod
     def from_deployment(cls, deployment: Deployment) -> Self | None:
@@ -80,11 +82,12 @@ class Approval:
             attempt=Attempt(int(payload["run"]), payload["attempt"]),
             drift=payload["drift"],
             behind=payload.get("behind", {}),
+            by_rule=payload.get("rule") is True,
         )
 
     @property
     def payload(self) -> dict[str, Any]:
-        return {
+        payload = {
             "version": _PAYLOAD_VERSION,
             "hash": self.hash,
             "ticker": self.ticker,
@@ -94,10 +97,17 @@ class Approval:
             "drift": self.drift,
             "behind": dict(self.behind),
         }
+        return {**payload, "rule": True} if self.by_rule else payload
+
+    @property
+    def description(self) -> str:
+        return "by rule" if self.by_rule else f"ticked by {self.ticker}"
 
     @property
     def tick_id(self) -> TickId:
-        return TickId(self.stack, self.hash, self.ticked_at)
+        """A deploy by rule has no tick. Its run takes that place."""
+        origin = f"run {self.attempt.run}" if self.by_rule else self.ticked_at
+        return TickId(self.stack, self.hash, origin)
 
 
 def _is_valid_payload(payload: Mapping[str, Any]) -> bool:
@@ -166,6 +176,8 @@ class Record:
             "ticker": self.approval.ticker,
             "outcome": outcome,
         }
+        if self.approval.by_rule:
+            document["byRule"] = True
         if note:
             document["note"] = note
         return document
@@ -288,7 +300,7 @@ def open_record(step: Step, approval: Approval) -> Record:
         task=f"{_TASK_PREFIX}{approval.stack}",
         environment=_get_environment(step, approval.stack),
         payload=approval.payload,
-        description=f"Ticked by {approval.ticker}",
+        description="By rule (autoDeploy)" if approval.by_rule else f"Ticked by {approval.ticker}",
     )
     return _make_new_record(deployment, approval)
 
@@ -323,6 +335,14 @@ def get_open_records(records: Iterable[Record]) -> dict[str, Record]:
     """Return the open record of each stack. If a race briefly leaves several, the oldest wins."""
     newest_first = sorted(records, key=lambda record: record.id, reverse=True)
     return {record.stack: record for record in newest_first if record.is_open}
+
+
+def group_by_stack(records: Mapping[int, Record]) -> dict[str, list[Record]]:
+    """Return the records of each stack, newest first."""
+    grouped: dict[str, list[Record]] = {}
+    for record_id in sorted(records, reverse=True):
+        grouped.setdefault(records[record_id].stack, []).append(records[record_id])
+    return grouped
 
 
 def get_shown_record_ids(board: Board) -> set[int]:
@@ -360,9 +380,15 @@ def draw_record_row(step: Step, record: Record, old_row: DashboardRow | None) ->
         ticker=record.approval.ticker,
         run=record.run,
         behind=tuple(sorted(record.approval.behind)),
+        by_rule=record.approval.by_rule,
     )
     draw = body.draw_queued_row if record.is_waiting else body.draw_deploying_row
     return draw(record.stack, deployment, step.settings, failed=old_row.failed if old_row else None)
+
+
+def make_recent_deploy(record: Record, ended_at: datetime, run_id: str) -> body.RecentDeploy:
+    approval = record.approval
+    return body.RecentDeploy(record.stack, ended_at, approval.ticker, run_id, approval.by_rule)
 
 
 def _get_environment(step: Step, stack: str) -> str:

@@ -16,6 +16,8 @@ from sluiceway.config.reading import read_other_version
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import AccountKind, Role
 from sluiceway.dashboard.workflow.step import Step
+from sluiceway.model.stacks import Rules as StackRules
+from sluiceway.model.stacks import Stack
 from sluiceway.model.text import make_visible
 
 
@@ -25,10 +27,16 @@ class Rules:
 
     deploys: bool
     read_only: bool
+    redact: bool
     tickers: dict[str, Tickers]
     """Who may deploy each stack. Stacks that have been removed or ignored since are missing."""
+    stack_rules: dict[str, StackRules]
+    """The ``hold``, ``protect`` and ``autoDeploy`` of the same stacks."""
     outdated: frozenset[str] = frozenset()
-    """Stacks with a changed ``environment`` or ``dependsOn``. Only a newer run can obey those."""
+    """Stacks with a changed ``environment``, ``dependsOn``, ``protect`` or ``destroy``.
+
+    Only a newer run can obey those.
+    """
 
     def check_stack(self, stack: str) -> str | None:
         """Return why nobody may deploy the stack, or None."""
@@ -38,6 +46,17 @@ class Rules:
             return "Deploys are turned off (`deploys: false`)."
         if self.read_only:
             return "The dashboard is read-only (`dashboard.readOnly`)."
+        if hold := self.stack_rules[stack].hold:
+            return "The stack is on hold." if self.redact else f"On hold: {hold.rstrip('. ')}."
+        return None
+
+    def check_rule(self, stack: Stack) -> str | None:
+        """Return why a row that the checkout's ``autoDeploy`` allows must not go out, or None."""
+        if refusal := self.check_stack(stack.id):
+            return refusal
+        rule = self.stack_rules[stack.id].auto_deploy
+        if not rule or rule != stack.rules.auto_deploy:
+            return "The default branch does not have this `autoDeploy` for the stack."
         return None
 
 
@@ -69,8 +88,13 @@ class TickerCheck:
 
 def get_checkout_rules(step: Step) -> Rules:
     """Return the rules of the job's checkout. They can refuse a deploy, but never allow one."""
-    tickers = {stack: step.get_tickers(stack) for stack in step.stacks}
-    return Rules(step.config.deploys, step.config.dashboard.read_only, tickers)
+    return Rules(
+        deploys=step.config.deploys,
+        read_only=step.config.dashboard.read_only,
+        redact=step.config.dashboard.redact,
+        tickers={stack: step.get_tickers(stack) for stack in step.stacks},
+        stack_rules={stack.id: stack.rules for stack in step.stacks.values()},
+    )
 
 
 def read_current_rules(step: Step) -> Rules:
@@ -109,33 +133,52 @@ def _parse_rules(step: Step, name: str, content: bytes) -> Rules:
             "`sluiceway check` lists them."
         )
 
-    entries = config.entries
+    entries = _match_entries(step, config)
+    stack_rules = {
+        stack: entry.stack.rules if entry else config.rules for stack, entry in entries.items()
+    }
     # The checkout must allow deploys too. Otherwise it draws rows without boxes, and can't compare
     # them with the ticked row.
     return Rules(
         deploys=config.deploys and step.config.deploys,
         read_only=config.dashboard.read_only or step.config.dashboard.read_only,
-        tickers=_match_tickers(step, config, entries),
-        outdated=_find_reconfigured_stacks(step, entries),
+        redact=config.dashboard.redact or step.config.dashboard.redact,
+        tickers={
+            stack: entry.tickers if entry else config.tickers for stack, entry in entries.items()
+        },
+        stack_rules=stack_rules,
+        outdated=_find_reconfigured_stacks(step, config.entries)
+        | _find_changed_protections(step, stack_rules),
     )
 
 
-def _match_tickers(step: Step, config: Config, entries: Sequence[Entry]) -> dict[str, Tickers]:
-    """Look up the checkout's stacks in the default branch's entries, by id or else by location."""
-    by_id = {entry.stack.id: entry.tickers for entry in entries}
-    by_location = {(entry.stack.path, entry.stack.name): entry.tickers for entry in entries}
-    removed = {entry.stack.id for entry in step.config.entries} - by_id.keys()
+def _match_entries(step: Step, config: Config) -> dict[str, Entry | None]:
+    """Look up the checkout's stacks in the default branch's entries, by id or else by location.
 
-    tickers = {}
+    A stack that was found has None. One that has been removed or ignored is missing.
+    """
+    by_location = {(entry.stack.path, entry.stack.name): entry for entry in config.entries}
+    entries = {}
     for stack in step.stacks.values():
-        if stack.id not in removed and not config.ignores(stack.id):
-            entry_tickers = by_id.get(stack.id) or by_location.get((stack.path, stack.name))
-            tickers[stack.id] = entry_tickers or config.tickers
-    return tickers
+        entry = config.entry(stack.id)
+        is_removed = entry is None and step.config.entry(stack.id) is not None
+        if not is_removed and not config.ignores(stack.id):
+            entries[stack.id] = entry or by_location.get((stack.path, stack.name))
+    return entries
+
+
+def _find_changed_protections(step: Step, stack_rules: dict[str, StackRules]) -> frozenset[str]:
+    """Return the stacks that only a checkout with the new ``protect`` can judge."""
+    changed = set()
+    for stack, new in stack_rules.items():
+        old = step.stacks[stack].rules
+        if (set(old.protect), set(old.unprotect)) != (set(new.protect), set(new.unprotect)):
+            changed.add(stack)
+    return frozenset(changed)
 
 
 def _find_reconfigured_stacks(step: Step, entries: Sequence[Entry]) -> frozenset[str]:
-    """Return the stacks whose ``environment`` or ``dependsOn`` changed, and their dependents."""
+    """Return the stacks whose deploy conditions changed, and those that are deployed after them."""
     old = _get_deploy_conditions(step.config.entries)
     new = _get_deploy_conditions(entries)
     changed = {stack for stack in old.keys() | new.keys() if old.get(stack) != new.get(stack)}
@@ -146,9 +189,10 @@ def _find_reconfigured_stacks(step: Step, entries: Sequence[Entry]) -> frozenset
     )
 
 
-def _get_deploy_conditions(entries: Iterable[Entry]) -> dict[str, tuple[str | None, set[str]]]:
-    """Return the ``environment`` and ``dependsOn`` of each entry that sets either."""
+def _get_deploy_conditions(entries: Iterable[Entry]) -> dict[str, tuple[object, ...]]:
+    """Return the ``environment``, ``dependsOn`` and ``destroy`` of each entry that sets any."""
     conditions = {
-        entry.stack.id: (entry.environment, set(entry.stack.depends_on)) for entry in entries
+        entry.stack.id: (entry.environment, set(entry.stack.depends_on), entry.stack.destroy)
+        for entry in entries
     }
     return {stack: condition for stack, condition in conditions.items() if any(condition)}

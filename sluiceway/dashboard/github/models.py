@@ -113,10 +113,11 @@ class Permission(_Model):
 
 
 class Repository(_Model):
-    """The facts that decide whether a run may work on the dashboard."""
+    """The facts that decide whether a run may work on the dashboard, and show values."""
 
     fork: bool
     default_branch: str
+    visibility: str = ""
 
 
 class Issue(_Model):

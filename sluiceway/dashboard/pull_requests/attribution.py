@@ -42,23 +42,33 @@ class Attribution(NamedTuple):
 def attribute(merged: SidePreview, base: SidePreview | None) -> Attribution:
     """Split the ``merged`` preview. ``base`` is None for a new stack."""
     row = replace(merged.row, hash=None, footprint=Footprint())
-    if base is None:
+    if base is None or row.state == "waiting":
         return Attribution(row)
-    if base.row.state == "preview-failed":
+    if row.state == "preview-failed":
+        fails_too = base.row.state == "preview-failed"
+        return Attribution(replace(row, notes=(BASE_FAILS_TOO, *row.notes)) if fails_too else row)
+    if base.row.state in ("preview-failed", "waiting"):
         if row.state == "in-sync":
             return Attribution(None)
-        note = BASE_FAILS_TOO if row.state == "preview-failed" else BASE_UNKNOWN
-        return Attribution(replace(row, notes=(note, *row.notes)))
-    if row.state == "preview-failed":
-        return Attribution(row)
+        return Attribution(replace(row, notes=(BASE_UNKNOWN, *row.notes)))
+    return _split_changes(row, merged, base)
 
+
+def _split_changes(row: Row, merged: SidePreview, base: SidePreview) -> Attribution:
     base_changes = {change.address: change for change in base.row.changes}
     own_changes, inherited_changes = [], []
     for change in row.changes:
-        if base_changes.get(change.address) == change and _has_same_values(change, merged, base):
+        is_same = base_changes.get(change.address) == replace(change, value_lines=())
+        if is_same and _has_same_values(change, merged, base):
             inherited_changes.append(change)
         else:
             own_changes.append(change)
+
+    # No tick would follow the merge, so this is the last chance to review the waiting changes.
+    if row.auto_deploy and inherited_changes:
+        count = format_count(len(inherited_changes), "change")
+        note = f"includes {count} of the default branch, which would go out with the merge"
+        return Attribution(replace(row, notes=(note, *row.notes)))
 
     # Notes that both sides have go with the inherited changes, if there are any.
     common_notes = tuple(note for note in row.notes if note in base.row.notes)

@@ -17,7 +17,7 @@ from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.config import Config
 from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.config.keys import DashboardKeys
-from sluiceway.config.reading import read_config
+from sluiceway.config.reading import read_other_version
 from sluiceway.dashboard.body import BodySettings
 from sluiceway.dashboard.body.markers import Marker, split_marker
 from sluiceway.dashboard.errors import DashboardError, Denied
@@ -86,21 +86,23 @@ def _read_default_branch_config(args: Arguments, github: GitHub, log: JobLog) ->
     workspace = Path(args.environ.get("GITHUB_WORKSPACE") or ".")
     directory = os.path.relpath(os.path.realpath(root), find_workspace_checkout(root, workspace))
 
-    with private_directory() as private:
-        for name in CONFIG_NAMES:
-            content = github.read_file(os.path.normpath(Path(directory, name)))
-            if content is not None:
-                # GitHub sends no content if a file is too large. Such a file must count as invalid.
-                (private / name).write_bytes(content or b"?")
-        reading = read_config(private)
+    contents = {
+        name: github.read_file(os.path.normpath(Path(directory, name))) for name in CONFIG_NAMES
+    }
+    files = [(name, content) for name, content in contents.items() if content is not None]
+    if not files:
+        return Config()
 
-    if reading.findings:
-        message = (
-            f"{reading.file} of the default branch has problems: the comment names no objects."
-        )
+    name, content = files[0]
+    # This job has none of the repo's files, so path globs match nothing.
+    with private_directory() as empty:
+        # GitHub sends no content if a file is too large. Such a file must count as invalid.
+        config = read_other_version(name, content or b"?", empty)
+    if config is None or len(files) > 1:
+        message = f"{name} of the default branch has problems: the comment names no objects."
         log.annotate("warning", message)
         return Config(dashboard=DashboardKeys(redact=True))
-    return reading.config
+    return config
 
 
 def _restrict_values(forecast: Forecast, may_show: Callable[[str], bool]) -> Forecast:

@@ -15,8 +15,9 @@ from sluiceway.model.text import make_visible
 _DEPENDABOT = "dependabot[bot]"
 _SHA = re.compile("[0-9a-f]{40,64}")
 
-SkipCause = Literal["tool", "skip", "set-up"]
-"""Not named by ``--tool``, matched by ``--skip``, or found without an entry and not set up."""
+SkipCause = Literal["tool", "skip", "set-up", "outputs"]
+"""Not named by ``--tool``, matched by ``--skip``, found without an entry and not set up, or in need
+of outputs that the job can't read."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,6 +41,8 @@ class Unpreviewed:
     stack: str
     tool: str
     why: SkipCause
+    source: str = ""
+    """The stack whose outputs can't be read."""
 
 
 class _StoredUnpreviewed(Stored):
@@ -48,6 +51,7 @@ class _StoredUnpreviewed(Stored):
     stack: str
     tool: str
     why: SkipCause
+    source: str = ""
 
 
 class _StoredForecast(StoredShardFile):

@@ -17,7 +17,6 @@ from sluiceway.commands.context import CommandContext, open_context
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import ConfigProblems, Project, open_project
-from sluiceway.commands.reporting import report
 from sluiceway.commands.stack_files import TouchedStacks, find_touched_stacks
 from sluiceway.config import Config
 from sluiceway.config.file import CONFIG_NAMES
@@ -26,16 +25,21 @@ from sluiceway.dashboard.pull_requests.attribution import NO_SEALS, SidePreview,
 from sluiceway.dashboard.pull_requests.base_checkout import BaseCheckout, check_out_base
 from sluiceway.dashboard.pull_requests.handover import Forecast, Pull, Unpreviewed
 from sluiceway.dashboard.scan.shard_file import write_rows_file
+from sluiceway.dashboard.workflow.reporting import report_rows
 from sluiceway.dashboard.workflow.step import ROOT_ADVICE
 from sluiceway.model.globs import glob_matches
+from sluiceway.model.notes import NEEDS_APPROVAL, Note
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import Seals
 from sluiceway.model.show_values import ShowValues
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import format_count, make_visible
+from sluiceway.model.value_lines import without_values
 from sluiceway.processes.temp_dirs import private_directory
+from sluiceway.runs.dependencies import DependencyGraph, find_readers
 from sluiceway.runs.preview import preview_stacks
+from sluiceway.runs.settings import SOURCE_UNREADABLE
 
 _NO_BASE_PREVIEW = SidePreview(Row("", "", "preview-failed"))
 """Used for a stack that exists on the default branch, but can't be previewed there."""
@@ -121,9 +125,14 @@ class _Forecaster:
 
         touched = self._find_touched_stacks()
         all_own_rows, inherited_rows = self._preview_both_sides(self._choose_stacks(touched))
-        own_rows = [row for row in all_own_rows if not row.skipped]
+        unpreviewed = {row.stack: entry for row in all_own_rows if (entry := _find_obstacle(row))}
+        own_rows = [row for row in all_own_rows if row.stack not in unpreviewed]
+        for entry in unpreviewed.values():
+            if entry.source:
+                message = f"{entry.stack} is not previewed: this job can't read {entry.source}."
+                log.write(make_visible(message))
         if own_rows:
-            own_rows = report(self._context, own_rows, "pr-preview")
+            own_rows = report_rows(self._context, own_rows, "pr-preview")
         if inherited_rows:
             count = format_count(len(inherited_rows), "stack")
             log.write(f"Not from this pull request: changes that wait in {count}.")
@@ -131,19 +140,18 @@ class _Forecaster:
         merged_ids = {stack.id for stack in merged.stacks}
         removed = [stack_id for stack_id in self._old_stacks if stack_id not in merged_ids]
         excluded = self._list_excluded(touched)
-        if not own_rows and not self._is_any_wanted(
-            [*removed, *(entry.stack for entry in excluded)]
-        ):
+        readers = [entry for entry in unpreviewed.values() if entry.source]
+        excluded += [entry for entry in readers if entry.stack in touched.stacks]
+        listed_stacks = [*removed, *(entry.stack for entry in excluded)]
+        if not own_rows and not self._is_any_wanted(listed_stacks):
             log.write("The pull request changes nothing that would be deployed.")
             return empty
 
-        not_set_up = [
-            Unpreviewed(row.stack, row.tool, "set-up") for row in all_own_rows if row.skipped
-        ]
+        not_set_up = [entry for entry in unpreviewed.values() if not entry.source]
         return replace(
             empty,
             rows=tuple(own_rows),
-            anyway=tuple(inherited_rows),
+            anyway=tuple(map(without_values, inherited_rows)),
             added=tuple(stack.id for stack in merged.stacks if stack.id not in self._old_stacks),
             removed=tuple(removed),
             unseen=(*excluded, *not_set_up),
@@ -159,7 +167,7 @@ class _Forecaster:
         for stack in self._merged.stacks:
             if self._base is None or self._old_stacks.get(stack.id) != stack:
                 stacks.add(stack.id)
-        return TouchedStacks(stacks, shared_file)
+        return TouchedStacks(stacks | find_readers(stacks, self._merged.stacks), shared_file)
 
     def _choose_stacks(self, touched: TouchedStacks) -> list[Stack]:
         stacks = self._filter.select(self._merged.stacks)
@@ -190,6 +198,7 @@ class _Forecaster:
         context.progress.set_total(len(stacks) + len(base_stacks))
         with context.signals.deferred():
             merged_previews = self._preview(self._merged, stacks)
+            _hold_back_dependents(self._merged, merged_previews)
             if base_stacks:
                 context.log.write("Without the pull request:")
             base_previews = self._preview(self._base, base_stacks) if self._base else {}
@@ -217,12 +226,45 @@ class _Forecaster:
         shows = ShowValues(self._base.config.dashboard.show_values if self._base else ())
         with private_directory() as private:
             job = replace(self._context, project=project, private=private).job()
-            job = replace(job, shows=shows, seal_key=self._seal_key, observe=collect_seals)
+            job = replace(
+                job,
+                shows=shows,
+                seal_key=self._seal_key,
+                observe=collect_seals,
+                wants_values=job.wants_values and project is self._merged,
+                previews_sources=True,
+                may_read_outputs=lambda source: self._filter.find_exclusion(source) is None,
+            )
             rows = list(preview_stacks(job, stacks, progress=self._context.progress))
 
         if job.is_interrupted():
             raise DashboardError("The preview was interrupted: there is no result.")
         return {row.stack: SidePreview(row, seals.get(row.stack, NO_SEALS)) for row in rows}
+
+
+def _find_obstacle(row: Row) -> Unpreviewed | None:
+    """Return why a failed preview says nothing about the pull request, or None."""
+    if row.skipped:
+        return Unpreviewed(row.stack, row.tool, "set-up")
+    if row.reason is not None and row.reason.id == SOURCE_UNREADABLE:
+        return Unpreviewed(row.stack, row.tool, "outputs", source=row.reason.names["stack"])
+    return None
+
+
+def _hold_back_dependents(project: Project, previews: dict[str, SidePreview]) -> None:
+    """Take back ``auto_deploy`` from the rows that would wait for a stack which needs a tick."""
+    graph = DependencyGraph(project.stacks)
+    stuck_stacks = {
+        stack_id
+        for stack_id, preview in previews.items()
+        if preview.row.state != "in-sync" and not preview.row.auto_deploy
+    }
+    for stack_id, preview in previews.items():
+        row = preview.row
+        if row.auto_deploy and (blockers := stuck_stacks & graph.all_prerequisites(stack_id)):
+            text = f"This row needs an approval: it depends on {', '.join(sorted(blockers))}."
+            row = replace(row, auto_deploy=False, notes=(*row.notes, Note(text, NEEDS_APPROVAL)))
+            previews[stack_id] = replace(preview, row=row)
 
 
 def _open_base_project(context: CommandContext, checkout: BaseCheckout) -> Project | None:
@@ -239,6 +281,6 @@ def _open_base_project(context: CommandContext, checkout: BaseCheckout) -> Proje
         )
         return None
 
-    env_files = {stack.env_file for stack in base.stacks if stack.env_file}
+    env_files = {file for stack in base.stacks for file in stack.env_files}
     checkout.copy_untracked_files(merged.root, env_files)
     return base

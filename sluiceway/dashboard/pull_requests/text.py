@@ -37,6 +37,7 @@ class _Section(StrEnum):
     """The headings of the comment, in order."""
 
     CHANGED = "Would be deployed"
+    WAITING = "Waiting for outputs"
     FAILED = "Preview failed"
     UNCHANGED = "Nothing to deploy"
     REMOVED = "No longer in `sluiceway.yaml`"
@@ -48,6 +49,7 @@ _DROP_ORDER = (
     _Section.INHERITED,
     _Section.UNCHANGED,
     _Section.UNPREVIEWED,
+    _Section.WAITING,
     _Section.CHANGED,
     _Section.REMOVED,
     _Section.FAILED,
@@ -81,9 +83,15 @@ def format_comment(forecast: Forecast, settings: BodySettings, head: str, run_ur
     paragraphs = [TITLE, _describe_counts(forecast), *_describe_deletes(forecast.rows)]
     time, commit = settings.format_time(forecast.done), settings.link_to_commit(head)
     origin = f"Previewed {time} at commit {commit} ({format_link('full preview', run_url)})."
-    if settings.has_boxes:
+    by_rule = [row.stack for row in forecast.rows if _goes_out_on_merge(row)]
+    if settings.has_boxes and not by_rule:
         origin += " After the merge, a tick on the dashboard deploys it."
     paragraphs.append(origin)
+    if by_rule:
+        paragraphs.append(
+            f"**Merging deploys {format_count(len(by_rule), 'stack')} by rule**, without a tick "
+            "(`autoDeploy`). Any other row waits for one on the dashboard."
+        )
 
     shortened = sum(item.is_shortened for item in items if item.section is not _Section.INHERITED)
     if shortened:
@@ -112,7 +120,8 @@ def _list_items(forecast: Forecast, settings: BodySettings, run_url: str) -> Ite
     for row in sort_by_code_unit(forecast.rows, key=lambda row: row.stack):
         section = _choose_section(row)
         preview_url = run_url if section is _Section.FAILED else ""
-        drawn = _draw_plain_row(row, settings, preview_url=preview_url, is_new=row.stack in added)
+        name = _format_name(row.stack, is_new=row.stack in added, by_rule=_goes_out_on_merge(row))
+        drawn = _draw_plain_row(row, settings, preview_url=preview_url, labelled_name=name)
         yield _Item(section, drawn.texts[0], drawn)
 
     for stack in sort_by_code_unit(forecast.removed):
@@ -128,26 +137,35 @@ def _list_items(forecast: Forecast, settings: BodySettings, run_url: str) -> Ite
 
 
 def _draw_plain_row(
-    row: Row, settings: BodySettings, *, preview_url: str = "", is_new: bool = False
+    row: Row, settings: BodySettings, *, preview_url: str = "", labelled_name: str = ""
 ) -> DashboardRow:
     """Draw a row without markers, and without anything that only the dashboard should show."""
     row = replace(row, hash=None, drift=None, drift_reason=None, outcome=None, upkeep=False)
     drawn = draw_row(row, settings, preview_url=preview_url)
 
     # Unlike a note, a label next to the name survives shortening and redaction.
-    name, labelled_name = _format_name(row.stack), _format_name(row.stack, is_new=is_new)
-    texts = [_MARKER.sub("", text).replace(name, labelled_name, 1) for text in drawn.texts]
+    name = _format_name(row.stack)
+    texts = [_MARKER.sub("", text).replace(name, labelled_name or name, 1) for text in drawn.texts]
     return replace(drawn, texts=tuple(texts))
 
 
-def _format_name(stack: str, *, is_new: bool = False) -> str:
+def _format_name(stack: str, *, is_new: bool = False, by_rule: bool = False) -> str:
     name = f"**{code_span(stack)}**"
+    if by_rule:
+        return f"{name} (goes out on merge)"
     return f"{name} (new stack)" if is_new else name
+
+
+def _goes_out_on_merge(row: Row) -> bool:
+    """Check the verdict of the merged ``sluiceway.yaml``, whose rules the push will obey."""
+    return bool(row.auto_deploy and row.changes)
 
 
 def _choose_section(row: Row) -> _Section:
     if row.state == "preview-failed":
         return _Section.FAILED
+    if row.state == "waiting":
+        return _Section.WAITING
     return _Section.CHANGED if row.changes else _Section.UNCHANGED
 
 
@@ -157,6 +175,7 @@ def _explain_unpreviewed(entry: Unpreviewed) -> str:
         "tool": f"this job does not run {tool}",
         "skip": "left out by `--skip`",
         "set-up": f"this job is not set up for {tool}",
+        "outputs": f"this job can't read the outputs of {code_span(entry.source)}",
     }
     return explanations[entry.why]
 
@@ -223,7 +242,7 @@ def _introduce_section(section: _Section, forecast: Forecast) -> Iterator[str]:
     if section is _Section.REMOVED:
         yield (
             "Merging deletes nothing in these stacks. What they deployed stays, but Sluiceway no "
-            "longer manages it."
+            "longer manages it. To delete a stack, keep its entry and set `destroy: true`."
         )
     if section is _Section.UNPREVIEWED:
         yield (
@@ -242,6 +261,7 @@ def _describe_counts(forecast: Forecast) -> str:
     sections = [_choose_section(row) for row in forecast.rows]
     counts = {
         "with changes": sections.count(_Section.CHANGED),
+        "waiting": sections.count(_Section.WAITING),
         "preview failed": sections.count(_Section.FAILED),
         "with nothing to deploy": sections.count(_Section.UNCHANGED),
         "removed": len(forecast.removed),

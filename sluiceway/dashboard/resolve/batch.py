@@ -22,6 +22,7 @@ from sluiceway.dashboard.deployments.records import (
     count_affordable_deploys,
     find_rival,
     get_open_records,
+    make_matrix_entry,
     open_record,
     set_status,
 )
@@ -59,12 +60,9 @@ class Batch:
         board: Board,
         records: Collection[Record],
         refusals: Iterable[Refusal],
-        *,
-        deploys_here: bool,
     ) -> None:
         self._step = step
         self._board = board
-        self._deploys_here = deploys_here
         self._open_records = get_open_records(records)
         self._ended_ids = {record.id for record in records if not record.is_open}
 
@@ -104,7 +102,7 @@ class Batch:
             elif unscanned.intersection((stack, *dependencies)):
                 step.result.rescan = True
                 self._let_wait(stack, _UNSCANNED.format(commit=step.run.sha[:7]))
-            elif out_of_time := self._check_time_limit(stack):
+            elif out_of_time := self.check_time_limit(stack):
                 self._let_wait(stack, out_of_time)
             elif rate_limit and len(self.opened) == affordable:
                 reset_time = rate_limit.resets_at.astimezone(step.settings.zone)
@@ -116,14 +114,29 @@ class Batch:
             elif blocked := self._check_dependencies(dependencies):
                 self._let_wait(stack, blocked)
             else:
-                self._queue(approval, dependencies)
+                self.queue(approval, dependencies)
+
+    def report_records(self) -> None:
+        """Add the opened records to the result and the log."""
+        step = self._step
+        for record in self.opened:
+            if record.is_waiting:
+                step.result.deployments.append(record.to_document("waiting"))
+            else:
+                step.result.deployments.append(record.to_document("queued"))
+                step.result.matrix.append(make_matrix_entry(step, record))
+            step.log(
+                f"{record.stack}: record {record.id}, {record.approval.description}. "
+                f"{record.description}"
+            )
 
     def _let_wait(self, stack: str, reason: str) -> None:
         self.remaining.waiting += 1
         self.wait_reasons[stack] = reason
 
-    def _check_time_limit(self, stack: str) -> str | None:
-        if not self._deploys_here:
+    def check_time_limit(self, stack: str) -> str | None:
+        """Return a message if this job would apply the record itself, and lacks the time."""
+        if not self._step.is_only_job:
             return None
         return self._step.time_limit.check_time_to_deploy(self._step.stacks[stack])
 
@@ -144,7 +157,7 @@ class Batch:
             advice = "a row without a box says what it lacks"
         return f"It depends on {', '.join(blockers)}, which must be deployed first: {advice}."
 
-    def _queue(self, approval: Approval, dependencies: Sequence[str]) -> None:
+    def queue(self, approval: Approval, dependencies: Sequence[str]) -> None:
         """Open a record with a ``queued`` status, behind the open records of its dependencies."""
         open_records = self._open_records
         behind = {stack: open_records[stack].id for stack in dependencies if stack in open_records}

@@ -8,7 +8,6 @@ from sluiceway.dashboard.commits.freshness import find_stacks_without_preview, i
 from sluiceway.dashboard.deployments.records import (
     Record,
     draw_record_row,
-    make_matrix_entry,
     read_records,
 )
 from sluiceway.dashboard.deployments.rules import get_checkout_rules, read_current_rules
@@ -29,13 +28,10 @@ from sluiceway.dashboard.workflow.events import get_edited_dashboard
 from sluiceway.dashboard.workflow.step import Step
 
 
-def resolve(
-    step: Step, limit: int, *, over_limit_notice: str = "", deploys_here: bool = False
-) -> RemainingTicks:
+def resolve(step: Step, limit: int, *, over_limit_notice: str = "") -> RemainingTicks:
     """Open up to ``limit`` records, and add those that can be applied now to the result's matrix.
 
-    ``over_limit_notice`` is shown for the ticks beyond the limit. ``deploys_here`` says that this
-    job applies the records itself, so that its time limit matters.
+    ``over_limit_notice`` is shown for the ticks beyond the limit.
     """
     attempt = step.run.require_attempt()
     issue = _find_open_dashboard(step)
@@ -68,7 +64,7 @@ def resolve(
             )
         return RemainingTicks()
 
-    batch = Batch(step, board, records, refusals, deploys_here=deploys_here)
+    batch = Batch(step, board, records, refusals)
     batch.adopt_records_of_other_runs(ticks.values())
     try:
         batch.open_records(approvals, rules, limit, over_limit_notice)
@@ -158,16 +154,7 @@ def _fail_pointless_rerun(step: Step, board: Board, records: Collection[Record])
 
 def _report_batch(step: Step, batch: Batch) -> None:
     """Add the batch's records, waiting ticks and refusals to the result and the log."""
-    for record in batch.opened:
-        if record.is_waiting:
-            step.result.deployments.append(record.to_document("waiting"))
-        else:
-            step.result.deployments.append(record.to_document("queued"))
-            step.result.matrix.append(make_matrix_entry(step, record))
-        step.log(
-            f"{record.stack}: record {record.id}, ticked by {record.approval.ticker}. "
-            f"{record.description}"
-        )
+    batch.report_records()
 
     # GitHub shows only ten notices of a step, so stacks that wait for the same reason share one.
     stacks_by_reason: dict[str, list[str]] = {}

@@ -8,7 +8,6 @@ from sluiceway.dashboard.deployments.records import Approval, Record, TickId
 from sluiceway.dashboard.deployments.rules import Rules, TickerCheck
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.text import make_visible
-from sluiceway.runs.dependencies import sort_by_dependencies
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +37,7 @@ def review_ticks(
             refusals.append(verdict)
 
     approved_stacks = [step.stacks[stack] for stack in approvals]
-    ordered = sort_by_dependencies(approved_stacks, list(step.stacks.values()))
+    ordered = step.graph.sort(approved_stacks)
     return [approvals[stack.id] for stack in ordered], refusals
 
 

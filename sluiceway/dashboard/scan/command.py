@@ -5,24 +5,26 @@ out of date, so such a stack is previewed again.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from sluiceway.commands.arguments import Exit
 from sluiceway.commands.context import CommandContext
-from sluiceway.commands.reporting import report
 from sluiceway.dashboard.body import WORKING_STATES, Board
+from sluiceway.dashboard.deployments.by_rule import find_pushed_stacks
 from sluiceway.dashboard.deployments.records import Record, read_records
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.issue.lookup import find_dashboard, parse_issue
 from sluiceway.dashboard.issue.writing import WriteResult
 from sluiceway.dashboard.scan.publish import Previews, publish
 from sluiceway.dashboard.scan.scope import choose_scope
+from sluiceway.dashboard.workflow.reporting import report_rows
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import format_count, make_visible
+from sluiceway.runs.dependencies import find_readers
 from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import preview_stack, preview_stacks
@@ -57,6 +59,7 @@ def scan(step: Step, drift: bool | None = None, *, only_urgent: bool = False) ->
         return ScanResult()
 
     stack_ids = scope.stacks
+    pushed = find_pushed_stacks(step, board)
     records = read_records(step)
     all_rows: dict[str, Row] = {}
     for round_number in range(_MAX_ROUNDS):
@@ -78,6 +81,7 @@ def scan(step: Step, drift: bool | None = None, *, only_urgent: bool = False) ->
             finished_at=step.now(),
             full=scope.full and not is_repeat,
             ended_meanwhile=ended_meanwhile,
+            pushed=pushed,
         )
         written = publish(step, previews)
         board = written.board
@@ -86,7 +90,10 @@ def scan(step: Step, drift: bool | None = None, *, only_urgent: bool = False) ->
         records = read_records(step)
         deployed = {record.stack for record in records.values() if ended_meanwhile(record)}
         overtaken = deployed.intersection(stack_ids) | _find_overtaken_rows(written, records)
-        stack_ids = sorted_unique(step.stacks.keys() & overtaken)
+        readers = find_readers(deployed, step.stacks.values()).intersection(stack_ids)
+        for stack_id in deployed:
+            step.job.outputs.forget(stack_id)
+        stack_ids = sorted_unique(step.stacks.keys() & (overtaken | readers))
         if not stack_ids:
             break
     return ScanResult(all_rows.values(), board)
@@ -132,7 +139,7 @@ def preview_and_report(
     """Preview stacks and report their rows. ``reported`` are the rows of earlier rounds."""
     with context.signals.deferred():
         previews = preview_for_dashboard(context, job, stacks, drift)
-        rows = report(context, previews, "scan", before=reported)
+        rows = report_rows(context, previews, "scan", before=reported)
         if context.project.config.scan.log_diff:
             pending = {row.stack for row in rows if row.state == "pending"}
             _log_diffs(context, job, [stack for stack in stacks if stack.id in pending])
@@ -153,19 +160,19 @@ def _log_diffs(context: CommandContext, job: Job, stacks: Sequence[Stack]) -> No
 def preview_for_dashboard(
     context: CommandContext, job: Job, stacks: Sequence[Stack], drift: bool | None = None
 ) -> Iterator[Row]:
-    """Preview the stacks without a drift check first, and then those with one."""
+    """Preview stacks, each with its own drift check unless ``drift`` overrides that."""
 
     def checks_drift(stack: Stack) -> bool:
         return stack.drift_enabled if drift is None else drift
 
     stacks_by_id = {stack.id: stack for stack in stacks}
     context.progress.set_total(len(stacks))
-    for with_drift in (False, True):
-        group = [stack for stack in stacks if checks_drift(stack) is with_drift]
-        for row in preview_stacks(job, group, drift=with_drift, progress=context.progress):
-            # Only a repair can deploy a pending row with a reason. The dashboard has no way to ask
-            # for one, so the row is drawn from a drift check.
-            if row.state == "pending" and row.reason:
-                yield preview_stack(job, stacks_by_id[row.stack], drift=True)
-            else:
-                yield row
+    # A source may be in another shard, or untouched by the push, and still have a pending change.
+    job = replace(job, previews_sources=True)
+    for row in preview_stacks(job, stacks, drift=checks_drift, progress=context.progress):
+        # Only a repair can deploy a pending row with a reason. The dashboard has no way to ask for
+        # one, so the row is drawn from a drift check.
+        if row.state == "pending" and row.reason:
+            yield preview_stack(job, stacks_by_id[row.stack], drift=True)
+        else:
+            yield row

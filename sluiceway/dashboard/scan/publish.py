@@ -14,7 +14,6 @@ from sluiceway.dashboard.body import (
     FailedDeploy,
     Root,
     apply_scan,
-    draw_row,
     is_dashboard,
     parse_body,
 )
@@ -28,6 +27,7 @@ from sluiceway.dashboard.deployments.records import (
     draw_record_row,
     get_open_records,
     get_shown_record_ids,
+    group_by_stack,
     read_record,
     read_records,
 )
@@ -35,6 +35,8 @@ from sluiceway.dashboard.errors import Denied, Invalid
 from sluiceway.dashboard.github import Issue, State
 from sluiceway.dashboard.issue.comments import post_comment
 from sluiceway.dashboard.issue.lookup import find_closed_dashboard, list_open_dashboards
+from sluiceway.dashboard.issue.notifications import Notifier
+from sluiceway.dashboard.issue.previews import draw_preview
 from sluiceway.dashboard.issue.writing import (
     STALE_TICK,
     TICK_PREDATES_SEALS,
@@ -43,6 +45,7 @@ from sluiceway.dashboard.issue.writing import (
     render_board,
     update_board,
 )
+from sluiceway.dashboard.scan.undeclared import update_undeclared
 from sluiceway.dashboard.settle import end_dead_records
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.rows import Row
@@ -66,6 +69,8 @@ class Previews:
     """Whether a record may have ended since they began, which makes its stack's row out of date."""
     substitute_row: Callable[[Record, Row], Row] | None = None
     """Returns the row for such a stack, if the scan can't preview it again."""
+    pushed: frozenset[str] = frozenset()
+    """The stacks that this run may deploy by rule."""
 
 
 def publish(step: Step, previews: Previews) -> WriteResult:
@@ -99,6 +104,7 @@ def publish(step: Step, previews: Previews) -> WriteResult:
     else:
         written = update_board(step, issue.number, change, repair=True)
 
+    change.notifier.send(issue.number)
     _restore_label_title_and_pin(step, issue)
     return WriteResult(written.board, written.redrawn | change.kept_stacks)
 
@@ -151,6 +157,8 @@ class _ScanChange:
         self._notes: dict[str, str] = {}
         self.kept_stacks: set[str] = set()
         """The stacks whose existing row is newer than our preview."""
+        self.notifier = Notifier(step)
+        self._drawn_rows: list[Row] = []
 
         self._records = read_records(step, previews.initial_board)
         shown_ids = get_shown_record_ids(previews.initial_board)
@@ -161,6 +169,7 @@ class _ScanChange:
                 self._records[record_id] = read_record(step, record_id) or record
         if step.run.attempt is not None:
             end_dead_records(step, self._records)
+        self._records_by_stack = group_by_stack(self._records)
 
     def __call__(self, board: Board) -> Board:
         step, previews = self._step, self._previews
@@ -187,6 +196,12 @@ class _ScanChange:
             new_board = replace(
                 new_board, root=replace(later_root, full_scan_at=previews.finished_at)
             )
+        if not later_root:
+            new_board = update_undeclared(step, board, new_board, self._records_by_stack)
+
+        for row in self._drawn_rows:
+            new_board = self.notifier.observe(new_board, row)
+        new_board = self.notifier.drop_unused_keys(new_board)
 
         self._note_stale_ticks(board, result.stale)
         return explain_lost_ticks(step, new_board, self._notes)
@@ -240,6 +255,7 @@ class _ScanChange:
         without_room = set(skipped_stacks[MAX_SKIPPED_ROWS:]) - board.rows.keys()
 
         self.kept_stacks.clear()
+        self._drawn_rows.clear()
         for row in previews.rows:
             stack = row.stack
             if is_superseded(step, board, stack) or stack in without_room:
@@ -264,11 +280,14 @@ class _ScanChange:
         if failed:
             # A user may have edited the reason in the row, so it is taken from the record.
             failed = replace(failed, reason=self._find_failure_reason(row.stack, failed))
-        return draw_row(row, self._step.settings, preview_url=self._step.run.url, failed=failed)
+
+        self._drawn_rows.append(row)
+        records = self._records_by_stack.get(row.stack, ())
+        is_pushed = row.stack in self._previews.pushed
+        return draw_preview(self._step, row, records, failed=failed, is_pushed=is_pushed)
 
     def _find_failure_reason(self, stack: str, failed: FailedDeploy) -> str:
-        newest_first = reversed(self._records.values())
-        candidates = [record for record in newest_first if record.stack == stack and record.failed]
+        candidates = [record for record in self._records_by_stack.get(stack, ()) if record.failed]
         for record in candidates:
             if record.run == failed.run:
                 return record.description

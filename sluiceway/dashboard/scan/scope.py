@@ -14,6 +14,7 @@ from sluiceway.dashboard.commits.freshness import (
     find_stacks_without_preview,
     find_still_current_stacks,
 )
+from sluiceway.dashboard.deployments.by_rule import find_pushed_stacks
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.order import sorted_unique
 
@@ -68,6 +69,7 @@ def _choose_changed_stacks(step: Step, board: Board, *, only_urgent: bool) -> Sc
         explanation = f"All stacks are scanned: {reason_for_all or NO_PREVIOUS_SCAN}."
         return Scope(tuple(step.stacks), explanation)
 
+    changed = changed | find_pushed_stacks(step, board)
     extra = set(find_stacks_without_preview(step, board))
     if not only_urgent:
         extra.update(row.stack for row in board.rows.values() if not _is_from_good_preview(row))
@@ -81,4 +83,6 @@ def _choose_changed_stacks(step: Step, board: Board, *, only_urgent: bool) -> Sc
 
 
 def _is_from_good_preview(row: DashboardRow) -> bool:
+    if row.blocked:
+        return True
     return row.state == "in-sync" or (row.state in DEPLOYABLE_STATES and row.hash is not None)

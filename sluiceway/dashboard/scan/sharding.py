@@ -19,6 +19,7 @@ from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.commands.output import Output
 from sluiceway.commands.reporting import report
 from sluiceway.dashboard.commits.freshness import make_unknown_row
+from sluiceway.dashboard.deployments.by_rule import find_pushed_stacks
 from sluiceway.dashboard.deployments.records import Record
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.issue.comments import report_ignored_ticks
@@ -27,6 +28,7 @@ from sluiceway.dashboard.scan.command import ScanResult, preview_and_report
 from sluiceway.dashboard.scan.publish import Previews, publish
 from sluiceway.dashboard.scan.shard_file import ShardFile, read_rows_file, write_rows_file
 from sluiceway.dashboard.workflow.events import check_event_is_safe
+from sluiceway.dashboard.workflow.reporting import create_job
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.rows import Row
@@ -77,7 +79,9 @@ class Shard:
             # Taking every n-th stack gives each shard a share of every directory.
             stacks = context.project.stacks[self.number - 1 :: self.total]
             began = now()
-            rows = preview_and_report(context, context.job(), stacks, drift=drift)
+            rows = preview_and_report(
+                context, create_job(context, lambda: run), stacks, drift=drift
+            )
         write_rows_file(rows_file, ShardFile(tuple(rows), began=began, done=now(), sha=run.sha))
         return Exit.DONE
 
@@ -105,6 +109,7 @@ def merge_shards(step: Step, files: Sequence[str]) -> ScanResult:
         full=True,
         ended_meanwhile=partial(_may_have_ended_after, began),
         substitute_row=partial(_infer_row_after_deploy, step, began),
+        pushed=find_pushed_stacks(step, board),
     )
     written = publish(step, previews)
     report_ignored_ticks(step.github, step.run, _STILL_TICKED)

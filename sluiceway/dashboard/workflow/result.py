@@ -62,6 +62,8 @@ class Result:
                 "previewFailed": counts["preview-failed"],
                 "inSync": counts["in-sync"],
             }
+            if counts["waiting"]:
+                document["counts"]["waiting"] = counts["waiting"]
         return document
 
 

@@ -3,7 +3,7 @@
 import os
 import posixpath
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property
 from pathlib import Path
@@ -16,12 +16,14 @@ from sluiceway.config.model import Tickers
 from sluiceway.dashboard.body import BodySettings
 from sluiceway.dashboard.errors import DashboardError, NoHistory
 from sluiceway.dashboard.github import AccountKind, Actor, GitHub, Revision
+from sluiceway.dashboard.workflow.reporting import create_job
 from sluiceway.dashboard.workflow.result import Result
 from sluiceway.dashboard.workflow.time_limit import TimeLimit
+from sluiceway.dashboard.workflow.turns import Turns
 from sluiceway.git_checkout import find_workspace_checkout
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import make_visible
-from sluiceway.runs.dependencies import transitive_dependencies
+from sluiceway.runs.dependencies import DependencyGraph
 from sluiceway.runs.job import Job
 
 ROOT_ADVICE = "If the project is in another directory, set the action's `root`."
@@ -37,6 +39,11 @@ class Step:
     now: Callable[[], datetime]
     result: Result
     time_limit: TimeLimit
+    is_only_job: bool = False
+    """True for ``auto``, whose job applies its own records and has all stacks' credentials."""
+    parallel: int = 1
+    """How many records are deployed at a time."""
+    turns: Turns = field(default_factory=Turns)
 
     revisions: dict[int, Sequence[Revision]] = field(default_factory=dict)
     """The edit history of each issue as it was last read, without gaps."""
@@ -44,8 +51,10 @@ class Step:
     """The ids of the records that this step has left for a later run."""
     current_stacks_cache: dict[tuple[str, str], frozenset[str] | None] = field(default_factory=dict)
     """The results of ``freshness.find_still_current_stacks``, by both commits."""
-    changed_stacks_cache: dict[str, tuple[set[str], str]] = field(default_factory=dict)
-    """The results of ``freshness.find_changes_since_scan``, by the scanned commit."""
+    touched_stacks_cache: dict[str, tuple[set[str], str | None] | None] = field(
+        default_factory=dict
+    )
+    """The results of ``freshness.find_touched_since``, by the earlier commit."""
     _notices: set[str] = field(default_factory=set, init=False)
 
     @property
@@ -56,6 +65,10 @@ class Step:
     def stacks(self) -> dict[str, Stack]:
         """All stacks of the checkout, by id."""
         return {stack.id: stack for stack in self.context.project.stacks}
+
+    @cached_property
+    def graph(self) -> DependencyGraph:
+        return DependencyGraph(self.stacks.values())
 
     @cached_property
     def bot(self) -> Actor:
@@ -76,7 +89,7 @@ class Step:
     @cached_property
     def job(self) -> Job:
         """One job for the whole step, so that each tool's version is checked only once."""
-        return self.context.job()
+        return create_job(self.context, self._read_visibility).for_deploys(self.parallel)
 
     @cached_property
     def settings(self) -> BodySettings:
@@ -92,7 +105,12 @@ class Step:
             in_sync_section=dashboard.in_sync_section,
             file=posixpath.join(self.directory, self.config.file) if self.config.file else "",
             tickers=ticker_rules.pop() if len(ticker_rules) == 1 else None,
+            retiring=frozenset(stack.id for stack in self.stacks.values() if stack.destroy),
         )
+
+    def _read_visibility(self) -> WorkflowRun:
+        """Return the run with today's visibility. The event of a re-run may be a month old."""
+        return replace(self.run, visibility=self.github.get_repository().visibility)
 
     def get_tickers(self, stack: str) -> Tickers:
         """Return who may deploy a stack according to the checkout: a lowest role, or logins."""
@@ -100,8 +118,8 @@ class Step:
         return entry.tickers if entry else self.config.tickers
 
     def get_dependencies(self, stack: str) -> list[str]:
-        """Return the sorted ids of a stack's direct and indirect dependencies."""
-        return sorted(transitive_dependencies(self.stacks[stack], list(self.stacks.values())))
+        """Return the sorted ids of all stacks that are deployed, or destroyed, before this one."""
+        return sorted(self.graph.all_prerequisites(stack))
 
     def extend_history(self, issue_number: int, newest: Sequence[Revision]) -> None:
         """Add the newest revisions to those that were read before, if that leaves no gap."""

@@ -136,3 +136,21 @@ def test_row_of_an_earlier_version_that_says_held_by_still_matches() -> None:
     assert "(owned by " in ticked.texts[0]
     earlier = replace(ticked, texts=(ticked.texts[0].replace("(owned by ", "(held by "),))
     assert check_ticked_text(earlier, update(), SETTINGS, 0) is None
+
+
+@for_each([("443", "ingress[1].port", None), ("22", "ingress[1].port", DIFFERS), ("443", "ingress[2].port", DIFFERS)])
+def test_row_of_an_earlier_version_with_a_line_for_each_key_still_matches(port: str, key: str, why: str | None) -> None:
+    def build_row(*edits: Edit) -> Row:
+        keys = tuple(sorted(key for edit in edits for key in edit.keys))
+        values = (ShownValue("ingress[1].port", None, "443"),)
+        change = Change(
+            "aws_security_group.web", "aws_security_group", "web", "update", keys, values=values, edits=edits
+        )
+        return replace(pending("web", HASH, change), drift=(change,))
+
+    earlier = build_row(
+        Edit("change", "ingress[0].port", ("ingress[0].port",)),
+        Edit("add", key, (key,), (ShownValue(key, None, port),)),
+    )
+    fresh = build_row(Edit("add", "ingress[]", ("ingress[0].port", "ingress[1].port")))
+    assert check_ticked_text(draw_row(earlier, SETTINGS), fresh, SETTINGS, 0) == why

@@ -10,7 +10,7 @@ from tests.dashboard.github.standin import GitHubServer, InProcess, StandInClock
 @pytest.mark.parametrize("fork", [True, False])
 def test_repository_is_read(server: GitHubServer, github: GitHub, fork: bool) -> None:
     server.state.fork = fork
-    assert github.get_repository() == Repository(fork=fork, default_branch="main")
+    assert github.get_repository() == Repository(fork=fork, default_branch="main", visibility="public")
 
 
 def test_viewer_is_the_owner_of_the_token(server: GitHubServer, clock: StandInClock, github: GitHub) -> None:

@@ -1,6 +1,7 @@
 """``pr-preview`` on real checkouts: which stacks are previewed, and what is put down to the pull request."""
 
 import json
+import re
 import shutil
 from dataclasses import replace
 
@@ -11,9 +12,12 @@ from sluiceway.dashboard.pull_requests.attribution import BASE_FAILS_TOO, BASE_U
 from sluiceway.dashboard.pull_requests.handover import Forecast
 from sluiceway.dashboard.scan.shard_file import ShardFile, load_as
 from sluiceway.model.changes import Change, Diff, ShownValue
+from sluiceway.model.facts import Facts
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import Seals
 from tests.dashboard.pull_requests.checkouts import git, merge_of, pushed
+from tests.dashboard.pull_requests.forecasts import text_of
+from tests.dashboard.test_summary_values import VALUE, preview_with_value
 from tests.fakes import CONFLICT, CREATE, DELETE, UPDATE
 
 
@@ -169,6 +173,65 @@ def test_pull_request_into_another_branch_deploys_nothing_and_misspelt_tool_is_r
     outcome, found = previewed(repo, event)
 
     assert (outcome.code, found.rows, repo.previewed()) == (0, (), set())
+
+
+@pytest.mark.parametrize("visibility", ["private", "public"])
+def test_values_go_only_into_the_summary_of_a_private_repository(repo, tmp_path, visibility):
+    repo.server.state.visibility = visibility
+    repo.cluster.adapter.previews["web"] = lambda place: (
+        preview_with_value(place) if from_files(place).diff.changes else ()
+    )
+    summary = tmp_path / "summary.md"
+    summary.touch()
+
+    outcome, _ = forecast_of(repo, lambda: write(repo, web__a="one"), values=True, GITHUB_STEP_SUMMARY=str(summary))
+
+    assert (outcome.code, VALUE in summary.read_text()) == ((0, True) if visibility == "private" else (2, False))
+    assert VALUE not in repr([outcome, [file.read_text() for file in tmp_path.glob("*.json")]])
+
+
+@pytest.mark.parametrize("skip", [[], ["db"]])
+def test_a_reader_whose_source_is_out_of_reach_is_not_previewed(repo, skip):
+    repo.declare(web="set: {host: {stack: db, output: host}}")
+    repo.cluster.adapter.outputs["db"] = CONFLICT
+
+    outcome, forecast = forecast_of(repo, lambda: write(repo, web__a="one"), skip=skip)
+
+    assert (outcome.code, forecast.rows) == (0, ())
+    assert "### Not previewed" in text_of(forecast)
+    assert "**`web`**: this job can't read the outputs of `db`" in text_of(forecast)
+    assert ("outputs db" in repo.cluster.adapter.asked) is not bool(skip)
+
+
+def test_the_comment_says_what_waits_what_is_blocked_and_what_goes_out_on_merge(repo):
+    def with_facts(place):
+        return replace(from_files(place), facts=Facts(is_first_deploy=False))
+
+    repo.cluster.stacks["new"] = None
+    repo.cluster.adapter.previews = dict.fromkeys(repo.cluster.stacks, with_facts)
+    repo.declare()
+    write(repo, net__waits="one", **{"new__.keep": ""})
+
+    def change():
+        rule = "autoDeploy: [{op: update}]"
+        repo.declare(
+            db="hold: a freeze", net=rule, new=f"{rule}, dependsOn: [db]", web="set: {a: {stack: db, output: a}}"
+        )
+        write(repo, db__a="one", new__a="one")
+
+    outcome, forecast = forecast_of(repo, change)
+    text = text_of(forecast)
+
+    assert (outcome.code, forecast.anyway) == (0, ()), outcome.log
+    assert re.findall(r"`(\w+)`\*\* \(goes out on merge\)", text) == ["net"]
+    for part in (
+        "Merging deploys 1 stack by rule",
+        "includes 1 change of",
+        "deployed:** On hold: a freeze",
+        "depends on db",
+    ):
+        assert part in text
+    assert "**`web`**" in text.partition("### Waiting for outputs")[2]
 
 
 def seen(*changes, notes=(), digest=None, target=""):

@@ -12,7 +12,7 @@ from tests.strategies import HOSTILE, for_each
 
 
 def updates(count):
-    return [Change(f"ConfigMap/shop/{n:060}", "ConfigMap", "", "update", ("data.k",)) for n in range(count)]
+    return [Change(f"ConfigMap/shop/{n:060}", "ConfigMap", "", "update", (f"data.k{n}",)) for n in range(count)]
 
 
 def test_every_form(snapshot):

@@ -58,6 +58,8 @@ class Shapes:
             "full_name": state.name,
             "owner": self.account(state.accounts[state.owner]),
             "fork": state.fork,
+            "private": state.visibility != "public",
+            "visibility": state.visibility,
             "archived": state.archived,
             "has_issues": state.has_issues,
             "default_branch": "main",

@@ -200,6 +200,7 @@ class State:
         self.name = name
         self.owner, self.short_name = name.split("/")
         self.fork = fork
+        self.visibility = "public"
         self.archived = False
         self.has_issues = True
         self.checks_fail = False

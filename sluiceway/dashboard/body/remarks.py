@@ -1,0 +1,74 @@
+"""Words the lines of a row that say what keeps it from going out, or lets it go out by itself.
+
+Each has a brief form without names, for a redacted or a shortened row.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from sluiceway.dashboard.body.formatting import BodySettings, code_span, format_message
+from sluiceway.model.notes import (
+    BLOCKED,
+    CLUSTER_NOT_TIED,
+    NEEDS_APPROVAL,
+    VALUES_NOT_COVERED,
+    get_note_id,
+)
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.rows import AwaitedOutput, Blocker, Row
+from sluiceway.model.text import format_count
+
+_BRIEF_BLOCKERS: dict[Blocker, str] = {
+    "hold": "The stack is on hold (`hold`).",
+    "protect": "A deploy would remove a protected object (`protect`).",
+    "destroy": "Another stack still needs what it would remove (`destroy`).",
+}
+_NOTE_GISTS = {
+    VALUES_NOT_COVERED: "A tick does not cover values.",
+    CLUSTER_NOT_TIED: "A tick is tied to no cluster.",
+    NEEDS_APPROVAL: "It does not go out by rule.",
+}
+"""These notes say what a tick guarantees or why one is needed, so their gist always stays."""
+
+
+def list_remarks(row: Row, settings: BodySettings, *, rule_run: str, brief: bool) -> Iterator[str]:
+    """Yield the lines about a destroy, a blocker, awaited outputs and a deploy by rule."""
+    if row.destroys and row.changes:
+        yield "- **This destroys the stack** (`destroy`)."
+
+    if row.blocked_by:
+        label = "No box" if settings.has_boxes else "Can't be deployed"
+        for sentence in describe_blocker(row, brief=brief):
+            yield f"- **{label}:** {format_message(sentence)}"
+
+    if row.waits_for and brief:
+        sources = sorted_unique(awaited.stack for awaited in row.waits_for)
+        yield f"- Waits for outputs of {', '.join(map(code_span, sources))}."
+    else:
+        yield from map(_describe_awaited_output, row.waits_for)
+
+    if rule_run and row.hash:
+        yield (
+            f"- `autoDeploy` allows this, so {settings.link_to_run(rule_run)} deploys it by rule. "
+            "If that run can't, it needs a tick."
+        )
+
+
+def describe_blocker(row: Row, *, brief: bool) -> list[str]:
+    """Return the sentences that say why ``hold``, ``protect`` or ``destroy`` blocks a row."""
+    if row.blocked_by is None:
+        return []
+    notes = [note for note in row.notes if get_note_id(note) == BLOCKED]
+    return notes if notes and not brief else [_BRIEF_BLOCKERS[row.blocked_by]]
+
+
+def summarise_notes(notes: Sequence[str]) -> str:
+    """Return the one line that replaces a row's notes."""
+    note_ids = set(map(get_note_id, notes))
+    gists = [gist for note_id, gist in _NOTE_GISTS.items() if note_id in note_ids]
+    return " ".join([f"- {format_count(len(notes), 'note')}, not listed here.", *gists])
+
+
+def _describe_awaited_output(awaited: AwaitedOutput) -> str:
+    output = f"the output {code_span(awaited.output)}" if awaited.output else "the outputs"
+    cause = "create" if awaited.cause == "missing" else "change"
+    return f"- Waits for {output} of {code_span(awaited.stack)}, which its deploy will {cause}."
