@@ -126,7 +126,7 @@ steps:
   - {write: broken/a.tofu.b.tofu.json, text: '{"module": {"a": {"source": "../tofu-json/known"}}}'}
   - {write: broken/directory.tf/main.tf, text: 'module "a" { source = "../../in-directory" }'}
 
-  # Files that SOPS encrypted are refused even before the flag.
+  # The flag is refused before any file is decrypted.
   - {write: sops/main.tf, text: '# empty'}
   - write: sops/secrets.json
     text: |

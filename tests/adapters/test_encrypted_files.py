@@ -138,8 +138,9 @@ def kustomization(text: str, content: str) -> dict[str, str]:
         ("helm", {}, {**CHART, "templates/a.yaml": '{{ .Files.Get "x" }}', "x": "settings.ini"}, "x"),
         ("helm", {}, {**CHART, "templates/a.yaml": '{{ (.Files.Glob "f/**").AsSecrets }}', "f/x": "token.env"}, "f/x"),
         ("helm", {}, {**CHART, "templates/x.yaml": "sops-secret.yaml", "secrets.prod.yaml": "values.yaml"}, None),
-        ("opentofu", {}, {"main.tf": "", "x.auto.tfvars.json": "values.json"}, "x.auto.tfvars.json"),
-        ("opentofu", {"varFiles": ["x.tfvars"]}, {"main.tf": "", "x.tfvars": "password.bin"}, "x.tfvars"),
+        ("opentofu", {}, {"main.tf": "", "x.auto.tfvars.json": "values.json"}, None),
+        ("opentofu", {}, {"main.tf": "", "x.auto.tfvars": "password.bin"}, "x.auto.tfvars"),
+        ("opentofu", {"varFiles": ["x.tfvars"]}, {"main.tf": "", "x.tfvars": "password.bin"}, None),
         (
             "pulumi",
             {},

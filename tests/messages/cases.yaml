@@ -565,6 +565,16 @@ problems:
       net/main.tf: ""
       db/main.tf: ""
 
+  - says: "Variables and var files of a root module:"
+    files:
+      sluiceway.yaml: |
+        stacks:
+          - path: net
+            tool: opentofu
+            options: {varFiles: [generated.tfvars]}
+            set: {size: 1, token: {env: TOKEN, secret: true}}
+      net/main.tf: "variable \"token\" {}\n"
+
   - says: "A partial backend:"
     files:
       sluiceway.yaml: |

@@ -1,9 +1,9 @@
 """The adapter for OpenTofu and Terraform. A stack is a root module in one workspace.
 
-``adapter`` is the entry point, and calls ``preview``, ``drift`` and ``deploy``. They use:
+``adapter`` is the entry point, and calls ``preview``, ``drift``, ``deploy`` and ``outputs``:
 
-- ``init/``: checks a stack and runs ``tofu init`` in a private data directory
-- ``planner`` and ``row``: run the plans, and turn one of them into a row
+- ``init/``: checks a stack, decrypts its files, and runs ``tofu init`` in a private data directory
+- ``planner``, ``row`` and ``facts``: run the plans, and turn one of them into a row
 - ``commands``: builds the command lines
 - ``output/``, ``diagnostics`` and ``errors``: parse what a command prints, and explain failures
 - ``plan/`` and ``drift_detection``: read the JSON of a saved plan

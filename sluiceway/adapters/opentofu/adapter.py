@@ -10,6 +10,7 @@ from sluiceway.adapters.builtin import BuiltInAdapter
 from sluiceway.adapters.errors import amend_failure, returns_failure
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
+from sluiceway.model.settings import Outputs
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
 
@@ -62,15 +63,22 @@ class OpenTofuAdapter(BuiltInAdapter):
     def warnings(
         self, stack: Stack, root: Path, environment: Mapping[str, str]
     ) -> list[FileProblem]:
-        """Warn about files that SOPS encrypted, and about missing backend settings."""
-        from sluiceway.adapters.encrypted_files import as_check_problems
+        """Report var files that are missing or can't be decrypted, and a partial backend."""
         from sluiceway.adapters.opentofu.code.checks import find_warnings
-        from sluiceway.adapters.opentofu.code.variables import find_encrypted_settings
 
-        return [
-            *as_check_problems(find_encrypted_settings(stack, root, environment)),
-            *find_warnings(stack, root, environment),
-        ]
+        return find_warnings(stack, root, environment)
+
+    def check_settings(self, stack: Stack, root: Path) -> list[FileProblem]:
+        """Reject an undeclared variable, and a secret for one that the tool would print."""
+        from sluiceway.adapters.opentofu.code.checks import check_settings
+
+        return check_settings(stack, root)
+
+    def store(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> str | None:
+        """Identify the state by its backend and workspace."""
+        from sluiceway.adapters.opentofu.code.shared_states import identify_state
+
+        return identify_state(stack, root, environment)
 
     def require_version(self, runner: Runner, root: Path) -> None:
         tool = TOOLS[self.tool]
@@ -104,6 +112,22 @@ class OpenTofuAdapter(BuiltInAdapter):
             from sluiceway.adapters.opentofu.preview import preview
 
             return preview(place, keep=keep)
+
+    @returns_failure
+    def preview_destroy(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
+        """Return what ``plan -destroy`` would delete."""
+        from sluiceway.adapters.opentofu.preview import preview_destroy
+
+        with _name_missing_backend_settings(place):
+            return preview_destroy(place, keep=keep)
+
+    @returns_failure
+    def read_outputs(self, place: Workplace) -> Outputs | Failure:
+        """Read the root module's outputs from its state."""
+        from sluiceway.adapters.opentofu.outputs import read_outputs
+
+        with _name_missing_backend_settings(place):
+            return read_outputs(place)
 
     @returns_failure
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:
@@ -146,6 +170,18 @@ class OpenTofuAdapter(BuiltInAdapter):
         from sluiceway.adapters.opentofu.code.proposals import propose_stacks
 
         return propose_stacks(root, self.tool)
+
+    def usual_values(self) -> Sequence[str]:
+        """Return the paths of sizes, classes, versions, ports and CIDRs."""
+        from sluiceway.adapters.opentofu.code.suggestions import USUAL_VALUES
+
+        return USUAL_VALUES
+
+    def usual_protections(self, root: Path, paths: tuple[str, ...]) -> tuple[str, ...]:
+        """Return the types that keep data, for the providers that the root modules use."""
+        from sluiceway.adapters.opentofu.code.suggestions import suggest_protections
+
+        return suggest_protections(root, paths, TOOLS[self.tool].suffixes)
 
     def embedded_files(self, root: Path) -> dict[str, str]:
         """Map each manifest or chart that a module reads to the path of that module."""

@@ -1,6 +1,7 @@
 """Builds the command lines of a stack, and the environment in which they run."""
 
 import hashlib
+import os
 import shlex
 from collections.abc import Callable
 from dataclasses import replace
@@ -10,7 +11,7 @@ from pathlib import Path
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.opentofu.code.backends import backend_arguments, get_workspace
-from sluiceway.adapters.opentofu.code.modules import Module
+from sluiceway.adapters.opentofu.code.modules import NO_PRIVATE_FILES, Module, PrivateFiles
 from sluiceway.adapters.opentofu.code.variables import parse_cli_args
 from sluiceway.adapters.opentofu.tools import AUTOMATION_ENV, LOGGING_VARIABLES, TOOLS
 from sluiceway.adapters.private_files import private_tmpdir_env
@@ -32,37 +33,45 @@ _ALLOWED_CLI_ARGS = ("-parallelism", "-var", "-var-file", "-compact-warnings")
 _FIRST_TERRAFORM_WITH_SHOW_VARIABLES = (1, 15, 0)
 
 
+def check_cli_args(workplace: Workplace) -> None:
+    """Raise ``StepFailed`` if the environment would add a flag such as ``-destroy``."""
+    for variable in _CLI_ARGS_VARIABLES:
+        flags = {flag for flag, _ in parse_cli_args(workplace.environment, variable)}
+        if flags.issubset(_ALLOWED_CLI_ARGS):
+            continue
+        allowed = f"{', '.join(_ALLOWED_CLI_ARGS[:-1])} and {_ALLOWED_CLI_ARGS[-1]}"
+        reason = Reason(
+            "preparation-failed",
+            f"{variable} contains a flag that could change "
+            f"what {TOOLS[workplace.stack.tool].program} plans or applies",
+            f"Unset it, or keep only {allowed} in it.",
+            names={"variable": variable},
+        )
+        raise StepFailed(reason)
+
+
 class Commands:
     """The commands of one stack, and the directories that they use."""
 
-    def __init__(self, workplace: Workplace, sieve: Callable[[], Sieve] | None = None) -> None:
+    def __init__(
+        self,
+        workplace: Workplace,
+        private_files: PrivateFiles = NO_PRIVATE_FILES,
+        sieve: Callable[[], Sieve] | None = None,
+    ) -> None:
         if workplace.built is None:
             raise TypeError("the stack was not prepared")
         self.workplace = workplace
         self.tool = TOOLS[workplace.stack.tool]
         self.job_directory = workplace.built
-        self.root_module = Module(workplace.directory, self.tool.suffixes)
+        self.root_module = Module(workplace.directory, self.tool.suffixes, private_files)
         self.modules = self.root_module.with_local_modules()
         """The root module, followed by the local modules that it calls."""
+        self.originals = _name_private_files(workplace.directory, private_files)
+        """What messages call each private file."""
         self._sieve = sieve
-        var_files = workplace.stack.options.get("varFiles", ())
+        var_files = _list_var_files(workplace.stack, private_files)
         self._var_file_flags = [f"-var-file={name}" for name in var_files]
-
-    def check_cli_args(self) -> None:
-        """Raise ``StepFailed`` if the environment would add a flag such as ``-destroy``."""
-        for variable in _CLI_ARGS_VARIABLES:
-            flags = {flag for flag, _ in parse_cli_args(self.workplace.environment, variable)}
-            if flags.issubset(_ALLOWED_CLI_ARGS):
-                continue
-            allowed = f"{', '.join(_ALLOWED_CLI_ARGS[:-1])} and {_ALLOWED_CLI_ARGS[-1]}"
-            reason = Reason(
-                "preparation-failed",
-                f"{variable} contains a flag that could change "
-                f"what {self.tool.program} plans or applies",
-                f"Unset it, or keep only {allowed} in it.",
-                names={"variable": variable},
-            )
-            raise StepFailed(reason)
 
     def code_contains(self, word: str) -> bool:
         """Search the text of the root module and its local modules, without parsing it."""
@@ -80,7 +89,8 @@ class Commands:
         """A private directory for the stacks that can share one ``init``."""
         stack = self.workplace.stack
         workspace = get_workspace(stack, self.workplace.environment)
-        return self.module_job_directory / _short_digest([_settings_key(stack), workspace])
+        key = [_settings_key(stack), workspace, _set_key(stack)]
+        return self.module_job_directory / _short_digest(key)
 
     @property
     def data_directory(self) -> Path:
@@ -110,7 +120,7 @@ class Commands:
 
     def init(self, *, in_workspace: bool = True, plugin_cache: Path | None = None) -> Command:
         """Build ``init``. ``plugin_cache`` overrides the user's ``TF_PLUGIN_CACHE_DIR``."""
-        arguments = backend_arguments(self.workplace.stack)
+        arguments = backend_arguments(self.workplace.stack, self.root_module.private_files)
         backend_flags = [f"-backend-config={argument}" for argument in arguments]
         command = self._build("init", *_AUTOMATION_FLAGS, *backend_flags, *self._var_file_flags)
         command = self._filter_cli_args(command, keep_variables=True)
@@ -129,6 +139,8 @@ class Commands:
         self, plan_file: Path, watch: Callable[[str], None], *, refresh: bool, lock: bool
     ) -> Command:
         flags = [*_AUTOMATION_FLAGS, "-json"]
+        if self.workplace.stack.destroy:
+            flags.append("-destroy")
         if not refresh:
             flags.append("-refresh=false")
         flags.append("-lock-timeout=60s" if lock else "-lock=false")
@@ -153,6 +165,9 @@ class Commands:
 
     def state_pull(self) -> Command:
         return self._build_query("state", "pull")
+
+    def workspace_list(self) -> Command:
+        return _unset(self._build_query("workspace", "list"), "TF_CLI_ARGS_workspace*")
 
     def providers_schema(self) -> Command:
         return _unset(self._build_query("providers", "schema", "-json"), "TF_CLI_ARGS_providers*")
@@ -188,6 +203,7 @@ class Commands:
             env,
             without=(*LOGGING_VARIABLES, *tmpdir_env),
             placeholders=placeholders,
+            originals=self.originals,
             sieve=self._sieve,
             tuning=tmpdir_env,
         )
@@ -210,14 +226,47 @@ def _unset(command: Command, variable: str) -> Command:
     return replace(command, without=(*command.without, variable))
 
 
+def _list_var_files(stack: Stack, private_files: PrivateFiles) -> list[str]:
+    """Return the values of ``-var-file``, of which a later one wins."""
+    named = list(stack.options.get("varFiles", ()))
+    in_options = {*named, *stack.options.get("backendConfigFiles", ())}
+    auto_loaded = [name for name in private_files.decrypted if name not in in_options]
+
+    files = [private_files.locate(name) for name in (*auto_loaded, *named)]
+    if private_files.set_file:
+        files.append(str(private_files.set_file))
+    return files
+
+
+def _name_private_files(directory: Path, private_files: PrivateFiles) -> dict[str, str]:
+    names = {file: name for name, file in private_files.decrypted.items()}
+    if private_files.set_file:
+        names[private_files.set_file] = "<set>"
+
+    originals = {}
+    for file, name in names.items():
+        # The tools print some paths relative to their directory. Those may end in the absolute
+        # path, so they are replaced first.
+        originals[os.path.relpath(file, directory)] = name
+        originals[str(file)] = name
+    return originals
+
+
 def _settings_key(stack: Stack) -> str:
     """Return a key that is equal for stacks that differ only in their workspace."""
     var_files = list(stack.options.get("varFiles", ()))
-    return _short_digest([stack.env_file, var_files, backend_arguments(stack)])
+    # The key can end up in `path.module`, so one env file has the same key wherever it is named.
+    env_files = "\n".join(stack.env_files) or None
+    return _short_digest([env_files, var_files, backend_arguments(stack)])
+
+
+def _set_key(stack: Stack) -> list[str]:
+    """Tell stacks with ``set`` apart. Its values may be secret, so they can't be in a path."""
+    return [stack.id] if stack.settings else []
 
 
 def _workspace_key(stack: Stack) -> str:
-    return _short_digest([_settings_key(stack), stack.options.get("workspace")])
+    return _short_digest([_settings_key(stack), stack.options.get("workspace"), *_set_key(stack)])
 
 
 def _short_digest(value: object) -> str:

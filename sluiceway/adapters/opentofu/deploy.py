@@ -43,7 +43,7 @@ def deploy(workplace: Workplace, plan: Plan) -> Deployed:
     if not saved_plan.refreshed:
         return Deployed()
 
-    with initialise(workplace) as stack:
+    with initialise(replace(workplace, settings=saved_plan.settings)) as stack:
         _check_before_apply(stack, saved_plan)
         return _apply(stack, saved_plan)
 
@@ -59,7 +59,7 @@ def _check_before_apply(stack: InitialisedStack, plan: SavedPlan) -> None:
 
 
 def _apply(stack: InitialisedStack, plan: SavedPlan) -> Deployed:
-    messages = Messages(stack.log, lock_timeout="5 minutes")
+    messages = Messages(stack.log, "5 minutes", stack.commands.originals)
     command = stack.commands.apply(plan.file, messages.read_line)
     try:
         outcome = stack.workplace.runner.run(command)

@@ -83,8 +83,8 @@ def _separate_code_from_drift(planner: Planner) -> PreviewWithDrift:
     elif refresh_found_differences(run):
         code_differs = _code_differs(planner)
         is_pending = code_differs is not False
-        if code_differs:
-            blocker = find_destructive_drift(planner)
+        if is_pending:
+            blocker = find_destructive_drift(planner, has_plain_plan=code_differs is not None)
 
         # If the code doesn't ask for a delete or replace, the row must list some drift. Only then
         # does its hash require --repair-drift.
@@ -97,6 +97,9 @@ def _separate_code_from_drift(planner: Planner) -> PreviewWithDrift:
         shape=repair.shape,
         seals=repair.seals,
         hindrance=blocker,
+        facts=repair.facts,
+        inputs=repair.inputs,
+        changed_outputs=repair.changed_outputs,
         drift_result=DriftFound(drift, preview=keep_plan_if_requested(planner, run, repair)),
     )
 

@@ -6,26 +6,33 @@ the plan changes that path again.
 """
 
 import json
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
 from sluiceway.adapters.errors import UnknownStep
 from sluiceway.adapters.json_trees import Tree, canonical_string, get_child
-from sluiceway.adapters.opentofu.plan.attributes import ChangedPath, Sides, find_changed_paths
+from sluiceway.adapters.opentofu.plan.attributes import (
+    ChangedPath,
+    Sides,
+    cut_at_list,
+    find_changed_paths,
+)
 from sluiceway.adapters.opentofu.plan.changes import (
     PlannedChange,
     build_change,
-    build_edit,
     list_parents,
     managed_entries,
     read_steps,
 )
+from sluiceway.adapters.opentofu.plan.edits import build_edits
+from sluiceway.adapters.opentofu.plan.shown_sides import SideReader
 from sluiceway.adapters.opentofu.plan.unstated import find_unknown_arguments, get_node
 from sluiceway.adapters.opentofu.planner import PlanRun
 from sluiceway.model.changes import Change
-from sluiceway.model.order import natural_key, sorted_unique
-from sluiceway.model.paths import Path
+from sluiceway.model.order import sorted_unique
+from sluiceway.model.paths import Path, write_path
+from sluiceway.model.sides import FieldSides
 
 # The JSON of a plan is loaded with its numbers as strings.
 _EMPTY_VALUES: tuple[Any, ...] = (None, "", "0", False, [], {})
@@ -47,11 +54,13 @@ def find_drift(run: PlanRun) -> tuple[Change, ...]:
             continue
 
         if steps == ("delete",):
-            drift.append(build_change(entry, "delete"))
+            no_sides = () if run.stack.workplace.wants_values else None
+            drift.append(replace(build_change(entry, "delete"), sides=no_sides))
         elif steps != ("update",):
             raise UnknownStep(address, steps)
         elif paths := _find_overwritten_paths(run, entry, repairs[address]):
-            drift.append(_build_update(entry, paths))
+            sides = _read_repair_sides(run, paths, repairs[address])
+            drift.append(replace(_build_update(run, entry, paths), sides=sides))
     return tuple(drift)
 
 
@@ -81,7 +90,8 @@ def find_drifted_inputs(run: PlanRun) -> tuple[Change, ...]:
             if is_read and not _is_only_normalised(difference, None):
                 paths.append(difference)
         if paths:
-            drift.append(_build_update(entry, paths))
+            sides = _read_kept_sides(run, entry, paths)
+            drift.append(replace(_build_update(run, entry, paths), sides=sides))
     return tuple(drift)
 
 
@@ -172,10 +182,47 @@ def _normalise_json(value: Any) -> str | None:
         return None
 
 
-def _build_update(entry: Tree, paths: Iterable[ChangedPath]) -> Change:
-    edits = sorted(map(build_edit, paths), key=lambda edit: natural_key(edit.path))
-    changed_keys = sorted_unique(edit.path for edit in edits)
-    return replace(build_change(entry, "update"), changed_keys=changed_keys, edits=tuple(edits))
+def _build_update(run: PlanRun, entry: Tree, paths: Sequence[ChangedPath]) -> Change:
+    secrets = run.content.secrets.for_object(entry["change"])
+    return replace(
+        build_change(entry, "update"),
+        changed_keys=sorted_unique(write_path(changed.path) for changed in paths),
+        edits=build_edits(Sides.from_change(entry["change"]), paths, secrets),
+    )
+
+
+def _read_repair_sides(
+    run: PlanRun, drifted: Sequence[ChangedPath], repair: PlannedChange
+) -> tuple[FieldSides, ...] | None:
+    """Return the values at the drifted paths as they are now, and as the repair sets them."""
+    if not run.stack.workplace.wants_values:
+        return None
+
+    drifted_paths = {cut_at_list(changed.path) for changed in drifted}
+    parents = {parent for path in drifted_paths for parent in list_parents(path)}
+    repaired = []
+    for changed in repair.paths:
+        path = cut_at_list(changed.path)
+        if path in parents or not drifted_paths.isdisjoint([*list_parents(path), path]):
+            repaired.append(changed)
+
+    return _open_side_reader(run, repair.entry).read_fields(repaired)
+
+
+def _read_kept_sides(
+    run: PlanRun, entry: Tree, drifted: Sequence[ChangedPath]
+) -> tuple[FieldSides, ...] | None:
+    """Return the values at drifted paths that the plan leaves as they are."""
+    if not run.stack.workplace.wants_values:
+        return None
+    fields = _open_side_reader(run, entry).read_fields(drifted)
+    return tuple(replace(field, before=field.after) for field in fields)
+
+
+def _open_side_reader(run: PlanRun, entry: Tree) -> SideReader:
+    secrets = run.content.secrets.for_object(entry["change"])
+    blocks = run.configuration.blocks(get_node(entry))
+    return SideReader(Sides.from_change(entry["change"]), secrets, blocks)
 
 
 def _restores_state(planned: PlannedChange, drift: Tree | None) -> bool:

@@ -12,6 +12,7 @@ from sluiceway.model.notes import Note, get_note_id
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
+from sluiceway.processes.protocol import replace_private_copies
 
 ERRORS = ErrorTables(Path(__file__).with_name("errors.yaml"))
 
@@ -34,7 +35,8 @@ def explain_failure(
 ) -> Failure:
     """Explain a failed command from its stderr and the ``diagnostics`` on its stdout."""
     program, subcommand = command.argv[:2]
-    errors = _collect_errors([*diagnostics, *parse_plain_diagnostics(outcome.stderr)])
+    stderr = replace_private_copies(outcome.stderr, command.originals)
+    errors = _collect_errors([*diagnostics, *parse_plain_diagnostics(stderr)])
 
     if reason := abnormal_end_reason(outcome, f"{program} {subcommand}", program):
         if subcommand == "apply" and outcome.ended == "interrupted":

@@ -105,7 +105,7 @@ class PlanRun:
         self.stack = stack
         self.refreshed = refresh
         self.file = create_plan_file(stack.workplace.private, file_name)
-        self.messages = Messages(stack.log, lock_timeout="60 seconds")
+        self.messages = Messages(stack.log, "60 seconds", stack.commands.originals)
         self.digest = ""
         self.is_replayed = False
         """Whether the output came from a recording. The file is empty then."""

@@ -10,9 +10,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from sluiceway.adapters.base import Preview, Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.opentofu.drift_detection import find_drift, refresh_found_differences
 from sluiceway.adapters.opentofu.errors import require_success
 from sluiceway.adapters.opentofu.output.outline import DESTRUCTIVE_ACTIONS
+from sluiceway.adapters.opentofu.outputs import is_state_empty
 from sluiceway.adapters.opentofu.planner import Planner, PlanRun, open_planner
 from sluiceway.adapters.opentofu.row import build_preview
 from sluiceway.model.changes import Change, Diff
@@ -32,6 +34,31 @@ def preview(workplace: Workplace, *, keep: bool) -> Preview:
     with open_planner(workplace, keep=keep) as planner:
         run, result = _choose_plan(planner)
         return keep_plan_if_requested(planner, run, result)
+
+
+def preview_destroy(workplace: Workplace, *, keep: bool) -> Preview:
+    """Return what is left to delete. Only a refresh can tell that, so there is no plain plan."""
+    for setting in workplace.stack.settings:
+        # The stack whose output is missing may have been destroyed after this one.
+        if setting.key not in workplace.settings:
+            return _preview_without_variable(workplace, setting.key)
+
+    with open_planner(workplace, keep=keep) as planner:
+        run = planner.refreshing_plan()
+        result = replace(build_preview(run), is_free_of_drift=True)
+        return keep_plan_if_requested(planner, run, result)
+
+
+def _preview_without_variable(workplace: Workplace, variable: str) -> Preview:
+    """Return that nothing is left, or fail. A plan would use the variable's default instead."""
+    if is_state_empty(workplace):
+        return Preview(Diff(workplace.stack.id), is_free_of_drift=True)
+    what = f"The variable {variable} has no value, because the output that sets it is missing"
+    next_step = "Set it to a literal until the stack is destroyed."
+    names = {"variable": variable}
+    raise StepFailed(
+        Reason("preparation-failed", what, next_step, detail="variable-missing", names=names)
+    )
 
 
 def _choose_plan(planner: Planner) -> tuple[PlanRun, Preview]:
@@ -74,18 +101,20 @@ def mark_as_upkeep(result: Preview) -> Preview:
     return replace(result, upkeep=True, notes=(*result.notes, _ONLY_STATE_CHANGES))
 
 
-def find_destructive_drift(planner: Planner) -> Reason | None:
+def find_destructive_drift(planner: Planner, *, has_plain_plan: bool = True) -> Reason | None:
     """Return a blocker if the refreshing plan has a delete or replace that the plain plan lacks.
 
     Scripts deploy the hash of a preview unattended, and expect only the code's changes from it.
+    If the plain plan failed, no delete or replace is known to be one of those.
     """
     destructive_steps = Counter[tuple[str, str]]()
     for planned in planner.refreshing_plan().content.changes:
         if planned.is_object and planned.change.op in DESTRUCTIVE_ACTIONS:
             destructive_steps[planned.change.op, str(planned.entry["address"])] += 1
 
-    requested_steps = planner.plain_plan().messages.outline.destructive_steps
-    extra_steps = sorted(destructive_steps - requested_steps)
+    if has_plain_plan:
+        destructive_steps -= planner.plain_plan().messages.outline.destructive_steps
+    extra_steps = sorted(destructive_steps)
     if not extra_steps:
         return None
 

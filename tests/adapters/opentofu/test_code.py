@@ -29,11 +29,13 @@ def backend(kind, settings=""):
 
 def test_a_var_file_behind_a_link_out_of_the_repo_is_a_problem(tmp_path):
     lay({"far.tfvars": "", "repo/net/a.tf": "", "repo/net/v": {"link": "../../far.tfvars"}, "repo/w": ""}, tmp_path)
-    problems = opentofu.check_files(stack("net", varFiles=["../w", "v", "none"]), tmp_path / "repo")
-    assert [(problem.key, "outside" in problem.problem) for problem in problems] == [
-        ("options.varFiles[1]", True),
-        ("options.varFiles[2]", False),
-    ]
+    net = stack("net", varFiles=["../w", "v", "none"])
+    (problem,) = opentofu.check_files(net, tmp_path / "repo")
+    assert (problem.key, "outside" in problem.problem) == ("options.varFiles[1]", True)
+
+    # A missing file fails `check` and the stack's own preview, but stops no other stack.
+    (problem,) = opentofu.warnings(net, tmp_path / "repo", {})
+    assert (problem.key, problem.fails_preview) == ("options.varFiles[2]", True)
 
 
 def test_stack_reads_modules_var_files_links_and_files_outside_its_directory(tmp_path):

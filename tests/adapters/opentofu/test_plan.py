@@ -6,13 +6,16 @@ import pytest
 
 from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
 from sluiceway.adapters.json_trees import load_object
+from sluiceway.adapters.opentofu.code.configuration import Configuration
+from sluiceway.adapters.opentofu.code.modules import Module
+from sluiceway.adapters.opentofu.plan.arguments import Arguments
 from sluiceway.adapters.opentofu.plan.changes import read_changes
 from sluiceway.adapters.opentofu.plan.secrets import PlanSecrets
 
 
 def planned(before, after, actions=("update",), **more):
     change = {"actions": actions, "before": before, "after": after, **more}
-    entry = {"address": "x_item.a", "type": "x_item", "mode": "managed", "change": change}
+    entry = {"address": "x_item.a", "type": "x_item", "name": "a", "mode": "managed", "change": change}
     plan = load_object(json.dumps({"resource_changes": [entry]}).encode(), "here")
     (result,) = read_changes(plan, PlanSecrets(plan), lambda _path: True)
     return result
@@ -87,3 +90,53 @@ def test_too_deep_a_plan_is_refused(depth):
 def test_plan_just_below_the_depth_limit_is_read():
     before, after = (json.loads('{"a":' * 195 + leaf + "}" * 195) for leaf in "12")
     assert planned(before, after, ("delete", "create")).change.changed_keys == (".".join("a" * 195),)
+
+
+def rule(cidr, port, description):
+    return {"cidr_blocks": [cidr], "description": description, "from_port": port, "self": False}
+
+
+def test_one_rule_added_to_three_is_one_line_although_the_provider_rewrites_the_others():
+    """The AWS provider turns the description "" of each rule that stays into null."""
+    before = [rule("10.0.0.0/16", port, "") for port in (443, 8080, 80)]
+    after = [rule("0.0.0.0/0", 22, ""), *(rule("10.0.0.0/16", port, None) for port in (443, 8080, 80))]
+    change = planned({"ingress": before}, {"ingress": after}).change
+
+    (edit,) = change.edits
+    assert (edit.op, edit.path, sorted(edit.keys)) == ("add", "ingress[0]", list(change.changed_keys))
+    assert [(value.old, value.new) for value in edit.values] == [(None, "0.0.0.0/0"), (None, "22")]
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "lines"),
+    [
+        ([{"a": ""}, {"a": "", "b": 1}], [{"a": ""}, {"a": None, "b": 1}], ["remove l[1].a"]),
+        ([{"a": 1}, {"a": 2}], [{"a": 2}, {"a": 1}], ["reorder l"]),
+        ([80, 443], [443, 8080], ["remove l[0]", "add l[1]"]),
+        ([{"l": ["b", "c"]}], [{"l": ["a", "b", "c"]}], ["add l[0].l[0]"]),
+    ],
+)
+def test_edits_of_a_list_cover_all_its_keys(before, after, lines):
+    change = planned({"l": before}, {"l": after}).change
+    assert [f"{edit.op} {edit.path}" for edit in change.edits] == lines
+    assert sorted(key for edit in change.edits for key in edit.keys) == list(change.changed_keys)
+
+
+@pytest.mark.parametrize(
+    ("name", "code", "computed"),
+    [
+        ("a.tf", "", ("arn", "disk[0].id", "disk[0].size")),
+        ("a.tf", "arn = var.null_by_default", ("disk[0].id", "disk[0].size")),
+        ("a.tf", "disk { size = x.y.z }", ("arn", "disk[0].id")),
+        ("a.tf", 'dynamic "disk" {\ncontent { size = disk.value }\n}', ("arn", "disk[0].id")),
+        ("a.tf", "disk = [{ size = x.y.z }]", ("arn",)),
+        ("a.tf.json", '{"resource": {"x_item": {"a": {"dynamic": {}}}}}', ()),
+        ("unread.txt", "", ()),
+    ],
+)
+def test_only_attributes_that_the_code_does_not_set_are_computed(tmp_path, name, code, computed):
+    (tmp_path / name).write_text(code if name.endswith(".json") else f'resource "x_item" "a" {{\n{code}\n}}')
+    arguments = Arguments({}, Configuration({(): Module(tmp_path, (".tf", ".tf.json"))}))
+    unknown = {"arn": True, "disk": [{"id": True, "size": True}]}
+    update = planned({"arn": "a", "disk": [{"id": "b", "size": 1}]}, {"disk": [{}]}, after_unknown=unknown)
+    assert arguments.classify_unknown_keys(update).computed_keys == computed

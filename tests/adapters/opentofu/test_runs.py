@@ -68,6 +68,7 @@ class Tofu:
 def tofu(tmp_path):
     (tmp_path / "net").mkdir()
     (tmp_path / "net/main.tf").write_text('resource "terraform_data" "a" {}')
+    (tmp_path / "net/prod.tfvars").touch()
     return Tofu(World(tmp_path))
 
 

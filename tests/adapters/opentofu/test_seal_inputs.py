@@ -136,7 +136,7 @@ def test_hash_covers_a_file_outside_the_repo_from_any_checkout(tofu, tmp_path_fa
     root.mkdir(parents=True)
     elsewhere = Tofu(World(root))
     for job in (tofu, elsewhere):
-        write(job, {"main.tf": unknown_argument(f'file("{key}")')})
+        write(job, {"main.tf": unknown_argument(f'file("{key}")'), "prod.tfvars": ""})
     key.write_text("a key")
     approved = tofu.preview().hash
 

@@ -15,9 +15,15 @@ from functools import cached_property
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.opentofu.code.evaluator import collect_definitions
 from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted, is_single_string
-from sluiceway.adapters.opentofu.code.modules import Module, read_settings
-from sluiceway.adapters.opentofu.code.variables import parse_cli_args, read_assignments
+from sluiceway.adapters.opentofu.code.modules import NO_PRIVATE_FILES, Module, PrivateFiles
+from sluiceway.adapters.opentofu.code.variables import (
+    list_plan_flags,
+    list_var_files,
+    parse_cli_args,
+    read_assignments,
+)
 from sluiceway.adapters.opentofu.tools import TOOLS
+from sluiceway.model import sops
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 
@@ -62,6 +68,9 @@ _FALLBACK_VARIABLES = {"http": "TF_HTTP_ADDRESS", "cloud": "TF_CLOUD_ORGANIZATIO
 
 _REFERENCE = re.compile(r"\b(?:var|local)\.[\w-]+")
 _INTERPOLATED_REFERENCE = re.compile(r"\$\{\s*+((?:var|local)\.[\w-]++)\s*+\}")
+# An expression with one of these strings may have another value in another directory.
+_CALLS_OR_READS_DIRECTORY = ("(", "path.")
+_READS_DIRECTORY = ("file", "path")
 _MAX_REFERENCE_DEPTH = 8
 _MAX_SETTING_LENGTH = 4096
 
@@ -79,9 +88,9 @@ def get_backend_type(module: Module) -> str:
     return backend.labels[0] if backend.labels else backend.type
 
 
-def backend_arguments(stack: Stack) -> list[str]:
+def backend_arguments(stack: Stack, private_files: PrivateFiles = NO_PRIVATE_FILES) -> list[str]:
     """Return the values of the stack's ``-backend-config`` flags. A later value wins."""
-    files = list(stack.options.get("backendConfigFiles", ()))
+    files = [private_files.locate(name) for name in stack.options.get("backendConfigFiles", ())]
     settings = sorted(stack.options.get("backendConfig", {}).items())
     return files + [f"{key}={value}" for key, value in settings]
 
@@ -95,6 +104,20 @@ def resolve_backend(
     for name, expression in _iter_settings(stack, module, environment):
         settings[name] = resolver.resolve(expression)
     return get_backend_type(module), settings
+
+
+def resolve_for_comparison(
+    stack: Stack, module: Module, environment: Mapping[str, str], *, equal_in_doubt: bool
+) -> tuple[dict[str, str], set[str]]:
+    """Return the backend's settings to compare with other stacks', and those that are uncertain."""
+    directory_hints = _READS_DIRECTORY if equal_in_doubt else _CALLS_OR_READS_DIRECTORY
+    settings, uncertain_names = {}, set()
+    for name, expression in dict(_iter_settings(stack, module, environment)).items():
+        resolver = _SettingResolver(stack, module, environment, directory_hints)
+        settings[name] = resolver.resolve(expression)
+        if resolver.has_unknown_input or sops.MARKER in settings[name]:
+            uncertain_names.add(name)
+    return settings, uncertain_names
 
 
 def describe_state_location(workplace: Workplace, module: Module) -> str:
@@ -147,24 +170,34 @@ def find_partial_backend(
     stack: Stack, module: Module, environment: Mapping[str, str]
 ) -> PartialBackend | None:
     """Return what the stack's backend lacks, or None unless it certainly lacks something."""
-    backend_type = get_backend_type(module)
-    if backend_type not in _REQUIRED_SETTINGS:
-        return None
-    if backend_type in _FALLBACK_VARIABLES and environment.get(_FALLBACK_VARIABLES[backend_type]):
-        return None
-
-    settings = dict(_iter_settings(stack, module, environment))
-    required = _REQUIRED_SETTINGS[backend_type]
-    missing = tuple(name for name in required if _is_unset(settings.get(name, ())))
+    missing = list_missing_settings(stack, module, environment)
     if not missing:
         return None
 
-    # A file that does not exist here may provide the rest in the job. If not, the tool reports it.
-    arguments = _list_all_arguments(stack, environment)
-    files = [module.directory / argument for argument in arguments if "=" not in argument]
-    if not all(map(os.path.isfile, files)):
-        return None
-    return PartialBackend(backend_type, missing)
+    # A file that is encrypted, or does not exist here, may provide the rest in the job.
+    for name in list_backend_files(stack, environment):
+        if not os.path.isfile(module.directory / name) or module.is_still_encrypted(name):  # noqa: PTH113 - Path.is_file can raise
+            return None
+    return PartialBackend(get_backend_type(module), missing)
+
+
+def list_missing_settings(
+    stack: Stack, module: Module, environment: Mapping[str, str]
+) -> tuple[str, ...]:
+    """Return the required settings of the backend that we can't find."""
+    backend_type = get_backend_type(module)
+    if backend_type not in _REQUIRED_SETTINGS:
+        return ()
+    if backend_type in _FALLBACK_VARIABLES and environment.get(_FALLBACK_VARIABLES[backend_type]):
+        return ()
+
+    settings = dict(_iter_settings(stack, module, environment))
+    required = _REQUIRED_SETTINGS[backend_type]
+    return tuple(name for name in required if _is_unset(settings.get(name, ())))
+
+
+def list_backend_files(stack: Stack, environment: Mapping[str, str]) -> list[str]:
+    return [argument for argument in _list_all_arguments(stack, environment) if "=" not in argument]
 
 
 def explain_partial_backend(workplace: Workplace, failure: Failure) -> Failure:
@@ -214,7 +247,7 @@ def _iter_settings(
         if equals:
             yield name, (Quoted(text),)
         else:
-            yield from read_settings(module.directory / argument).items()
+            yield from module.read_settings(argument).items()
 
 
 def _list_all_arguments(stack: Stack, environment: Mapping[str, str]) -> list[str]:
@@ -231,7 +264,15 @@ class _SettingResolver:
     equal. The strings go into the seal, so their format must not change.
     """
 
-    def __init__(self, stack: Stack, module: Module, environment: Mapping[str, str]) -> None:
+    def __init__(
+        self,
+        stack: Stack,
+        module: Module,
+        environment: Mapping[str, str],
+        directory_hints: tuple[str, ...] = _CALLS_OR_READS_DIRECTORY,
+    ) -> None:
+        self.has_unknown_input = False
+        self._directory_hints = directory_hints
         self._stack = stack
         self._module = module
         self._environment = environment
@@ -252,7 +293,7 @@ class _SettingResolver:
 
         source_text = " ".join(expression).replace(" . ", ".")
         inputs = [self._resolve_name(name, depth) for name in _REFERENCE.findall(source_text)]
-        may_depend_on_directory = "(" in text or "path." in text
+        may_depend_on_directory = any(hint in text for hint in self._directory_hints)
         directory = self._stack.path if may_depend_on_directory else ""
         return _hash_if_long(repr([text, directory, *inputs]))
 
@@ -263,11 +304,18 @@ class _SettingResolver:
             else:
                 # The stack's id keeps an unknown value from equalling that of another stack.
                 self._resolved[name] = f"{name} of {self._stack.id}"
+                self.has_unknown_input = True
         return self._resolved[name]
 
     @cached_property
     def _definitions(self) -> dict[str, Expression]:
         variables = dict(read_assignments(self._stack, self._module, self._environment))
+        flags = list_plan_flags(self._stack, self._module.directory, self._environment)
+        if any(map(self._module.is_still_encrypted, list_var_files(flags))):
+            # A file that we can't read may override any default.
+            for name, default in self._module.variable_defaults():
+                if variables.get(name) == default:
+                    del variables[name]
         return collect_definitions(self._module, variables)
 
 

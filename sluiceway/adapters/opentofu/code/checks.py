@@ -6,6 +6,8 @@ from pathlib import Path
 
 from sluiceway.adapters.base import FileProblem
 from sluiceway.adapters.opentofu.code.backends import find_partial_backend
+from sluiceway.adapters.opentofu.code.configuration import Configuration, Node
+from sluiceway.adapters.opentofu.code.file_options import find_unusable_files, list_file_options
 from sluiceway.adapters.opentofu.code.modules import (
     MAX_FILE_BYTES,
     MAX_FILE_MIB,
@@ -17,9 +19,6 @@ from sluiceway.adapters.opentofu.code.terragrunt import UNIT_FILES
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import is_inside
-
-FILE_OPTIONS = ("varFiles", "backendConfigFiles")
-"""The options of a stack that list files."""
 
 
 def check_files(stack: Stack, root: Path) -> list[FileProblem]:
@@ -40,7 +39,24 @@ def check_tool(stack: Stack, earlier: Sequence[Stack]) -> list[FileProblem]:
 
 
 def find_warnings(stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:
-    """Warn if the backend lacks a setting. It is not an error, because the job may provide it."""
+    """Return the files that would fail a preview, and warn if the backend lacks a setting."""
+    unusable_files = [
+        FileProblem(key, reason.text.removesuffix("."), fails_preview=True)
+        for key, reason in find_unusable_files(stack, root, environment)
+    ]
+    return [*unusable_files, *_check_backend(stack, root, environment)]
+
+
+def check_settings(stack: Stack, root: Path) -> list[FileProblem]:
+    """Return the problems of ``set``. Whether an output is secret is known only in a preview."""
+    module = Module(root / stack.path, TOOLS[stack.tool].suffixes)
+    if not module.files:
+        return []
+    return check_variables(module, {setting.key: setting.is_secret for setting in stack.settings})
+
+
+def _check_backend(stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:
+    """Warn about a missing setting. It is not an error, because the job may provide it."""
     module = Module(root / stack.path, TOOLS[stack.tool].suffixes)
     partial = find_partial_backend(stack, module, environment)
     if partial is None:
@@ -80,13 +96,25 @@ def _explain_missing_code(stack: Stack, file_names: Sequence[str]) -> str:
 
 
 def _check_file_options(stack: Stack, root: Path) -> Iterator[FileProblem]:
-    for option in FILE_OPTIONS:
-        for index, name in enumerate(stack.options.get(option, ())):
-            key = f"options.{option}[{index}]"
-            file = root / stack.path / name
-            if not is_inside(file, root):
-                yield FileProblem(key, f"{name} is outside the repo: use a file inside it")
-            elif not os.path.isfile(file):  # noqa: PTH113 - Path.is_file can raise
-                yield FileProblem(
-                    key, f"{name} is not a file: the path is relative to {stack.path}"
-                )
+    for key, name in list_file_options(stack):
+        if not is_inside(root / stack.path / name, root):
+            yield FileProblem(key, f"{name} is outside the repo: use a file inside it")
+
+
+def check_variables(module: Module, secret_by_key: Mapping[str, bool]) -> list[FileProblem]:
+    """Return the keys of ``set`` that a root module can't take. Each has whether it is secret."""
+    configuration = Configuration({(): module})
+    problems = []
+    for key, is_secret in secret_by_key.items():
+        variable = Node((), ("variable", key))
+        marks = [configuration.setting(variable, mark) for mark in ("sensitive", "ephemeral")]
+        if not configuration.blocks(variable):
+            message = f"the root module has no variable {key}: declare it, or remove the key"
+            problems.append(FileProblem(key, message, fails_preview=True))
+        elif is_secret and "true" not in marks:
+            message = (
+                f"the variable {key} gets a secret, which the tool would print: "
+                "declare it with sensitive = true or ephemeral = true"
+            )
+            problems.append(FileProblem(key, message, fails_preview=True))
+    return problems

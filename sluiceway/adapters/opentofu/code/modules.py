@@ -6,13 +6,15 @@ last and replace parts of the blocks in the other files.
 
 import json
 import os
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.opentofu.code import hcl, json_syntax
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression
+from sluiceway.model import sops
 from sluiceway.repo_files import read_regular_file
 
 MODULES_MANIFEST = "modules.json"
@@ -26,11 +28,39 @@ MAX_FILE_BYTES = MAX_FILE_MIB * 1024 * 1024
 """A larger file is not read. ``sluiceway check`` reports such a file in a root module."""
 
 
-class Module:
-    """The code in one directory. A file is parsed only if it contains the word being looked up."""
+@dataclass(frozen=True, slots=True)
+class PrivateFiles:
+    """The var files and backend files that a run writes to its private directory."""
 
-    def __init__(self, directory: Path, suffixes: Sequence[str]) -> None:
+    decrypted: Mapping[str, Path] = field(default_factory=dict)
+    """The plain copy of each encrypted file, by its name relative to the root module."""
+    set_file: Path | None = None
+    """The var file with the values of ``set``."""
+    secret_variables: frozenset[str] = frozenset()
+    """The variables that have encrypted values."""
+
+    def locate(self, name: str) -> str:
+        """Return the path from which the file ``name`` has to be read."""
+        return str(self.decrypted.get(name, name))
+
+
+NO_PRIVATE_FILES = PrivateFiles()
+
+
+class Module:
+    """The code in one directory. A file is parsed only if it contains the word being looked up.
+
+    Only the root module of a stack that is being run has ``private_files``.
+    """
+
+    def __init__(
+        self,
+        directory: Path,
+        suffixes: Sequence[str],
+        private_files: PrivateFiles = NO_PRIVATE_FILES,
+    ) -> None:
         self.directory = directory
+        self.private_files = private_files
         self._suffixes = suffixes
 
     @cached_property
@@ -60,6 +90,15 @@ class Module:
             for terraform in body.blocks_of_type("terraform"):
                 blocks += terraform.blocks_of_type(*block_types)
         return blocks
+
+    def read_settings(self, name: str) -> dict[str, Expression]:
+        """Return what a var file or backend file sets, decrypted if this run has done that."""
+        return read_settings(self.directory / self.private_files.locate(name))
+
+    def is_still_encrypted(self, name: str) -> bool:
+        """Check whether we can only see the ciphertext of a var file or backend file."""
+        file = self.directory / self.private_files.locate(name)
+        return sops.is_encrypted_file(read_text(file))
 
     def variable_defaults(self) -> Iterator[tuple[str, Expression]]:
         """Yield the name and the default of each variable that has a default."""

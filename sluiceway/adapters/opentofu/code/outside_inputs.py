@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from sluiceway.adapters.opentofu.code.checks import FILE_OPTIONS
+from sluiceway.adapters.opentofu.code.file_options import FILE_OPTIONS
 from sluiceway.adapters.opentofu.code.hcl import Block, Quoted
 from sluiceway.adapters.opentofu.code.modules import Module, list_file_names
 from sluiceway.adapters.opentofu.code.sources import find_possible_modules

@@ -95,7 +95,7 @@ def _list_root_sources(stack: Stack, module: Module) -> list[str]:
     # A source that starts with a variable is taken for a remote one, unless the values in the
     # files make it a path or an env file might.
     computed_sources = set(sources_from_files).difference(sources)
-    if not stack.env_file and not any(map(is_local_source, computed_sources)):
+    if not stack.env_files and not any(map(is_local_source, computed_sources)):
         sources = [source for source in sources if not source.startswith(UNKNOWN)]
     return sources_from_files + sources
 

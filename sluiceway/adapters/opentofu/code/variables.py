@@ -1,21 +1,21 @@
 """Reads the values of a root module's variables before the tool has run.
 
 A plan that fails can print a secret without ever reporting it as sensitive, so the secrets must be
-known for masking beforehand. Values come from defaults, ``TF_VAR_*``, var files, and the flags in
-``TF_CLI_ARGS*``.
+known for masking beforehand. Values come from defaults, ``TF_VAR_*``, var files, the flags in
+``TF_CLI_ARGS*``, and ``set``.
 """
 
+import json
 import re
 import shlex
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from sluiceway.adapters.encrypted_files import find_encrypted_files
 from sluiceway.adapters.opentofu.code.hcl import Expression, Quoted, is_single_string, tokenize
+from sluiceway.adapters.opentofu.code.json_syntax import parse_settings
 from sluiceway.adapters.opentofu.code.modules import Module, list_file_names, read_settings
 from sluiceway.job_log.masking import MaybeSecret
-from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 
 # The flags whose value may be the next word, as in `-var-file prod.tfvars`.
@@ -47,12 +47,18 @@ def read_assignments(
         if name.startswith("TF_VAR_"):
             yield from _parse_raw_assignment(name.removeprefix("TF_VAR_"), value)
 
-    for flag in _list_plan_flags(stack, module.directory, environment):
-        if flag.name == "-var-file" and flag.value:
-            yield from read_settings(module.directory / flag.value).items()
-        elif flag.name == "-var" and flag.value:
-            name, _, value = flag.value.partition("=")
-            yield from _parse_raw_assignment(name, value)
+    for flag in list_plan_flags(stack, module.directory, environment):
+        yield from read_flag(flag, module)
+    yield from _read_set_values(stack, module, environment).items()
+
+
+def read_flag(flag: Flag, module: Module) -> Iterator[tuple[str, Expression]]:
+    """Yield the assignments of a ``-var`` or ``-var-file`` flag."""
+    if flag.name == "-var-file" and flag.value:
+        yield from module.read_settings(flag.value).items()
+    elif flag.name == "-var" and flag.value:
+        name, _, value = flag.value.partition("=")
+        yield from _parse_raw_assignment(name, value)
 
 
 def _parse_raw_assignment(name: str, value: str) -> Iterator[tuple[str, Expression]]:
@@ -62,16 +68,44 @@ def _parse_raw_assignment(name: str, value: str) -> Iterator[tuple[str, Expressi
     yield name, (Quoted(value),)
 
 
-def _list_plan_flags(stack: Stack, directory: Path, environment: Mapping[str, str]) -> list[Flag]:
-    """Return the flags of a plan in order, starting with the var files that the tool auto-loads."""
+def _read_set_values(
+    stack: Stack, module: Module, environment: Mapping[str, str]
+) -> dict[str, Expression]:
+    """Return the values of ``set``. Outside a run, one that is unknown is named by its source."""
+    if set_file := module.private_files.set_file:
+        return read_settings(set_file)
+    if not stack.settings:
+        return {}
+
+    values = {}
+    for setting in stack.settings:
+        if setting.is_literal:
+            values[setting.key] = setting.literal
+        elif setting.env:
+            values[setting.key] = environment.get(setting.env) or f"${setting.env}"
+        else:
+            values[setting.key] = f"{setting.output} of {setting.stack}"
+    return parse_settings(json.dumps(values))
+
+
+def list_auto_loaded_files(directory: Path) -> list[str]:
+    """Return the var files that the tool reads without a flag, in its order."""
     names = list_file_names(directory)
     auto_loaded = [name for name in names if name in ("terraform.tfvars", "terraform.tfvars.json")]
     auto_loaded += [name for name in names if name.endswith((".auto.tfvars", ".auto.tfvars.json"))]
+    return auto_loaded
 
-    flags = [Flag("-var-file", name) for name in auto_loaded]
+
+def list_plan_flags(stack: Stack, directory: Path, environment: Mapping[str, str]) -> list[Flag]:
+    """Return the flags of a plan in order, starting with the var files that the tool auto-loads."""
+    flags = [Flag("-var-file", name) for name in list_auto_loaded_files(directory)]
     flags += parse_cli_args(environment, "TF_CLI_ARGS", "TF_CLI_ARGS_plan")
     flags += [Flag("-var-file", name) for name in stack.options.get("varFiles", ())]
     return flags
+
+
+def list_var_files(flags: Iterable[Flag]) -> list[str]:
+    return [flag.value for flag in flags if flag.name == "-var-file" and flag.value]
 
 
 def parse_cli_args(environment: Mapping[str, str], *variables: str) -> list[Flag]:
@@ -99,20 +133,6 @@ def parse_cli_args(environment: Mapping[str, str], *variables: str) -> list[Flag
     return flags
 
 
-def find_encrypted_settings(
-    stack: Stack, root: Path, environment: Mapping[str, str]
-) -> Iterator[Reason]:
-    """Yield a refusal for each var file or backend file that is encrypted with SOPS.
-
-    The tool would accept such a file if it is JSON, and use the ciphertext as values.
-    """
-    directory = root / stack.path
-    flags = _list_plan_flags(stack, directory, environment)
-    names = [flag.value for flag in flags if flag.name == "-var-file" and flag.value]
-    names += stack.options.get("backendConfigFiles", ())
-    return find_encrypted_files([directory / name for name in names], root)
-
-
 def collect_known_values(
     stack: Stack, modules: list[Module], environment: Mapping[str, str]
 ) -> tuple[set[str], set[str]]:
@@ -120,7 +140,7 @@ def collect_known_values(
 
     The first of ``modules`` is the root module.
     """
-    sensitive_variables = _find_sensitive_variables(modules)
+    sensitive_variables = find_sensitive_variables(modules)
     secrets: set[str] = set()
     other_strings: set[str] = set()
     for name, value in read_assignments(stack, modules[0], environment):
@@ -135,7 +155,8 @@ def collect_known_values(
     return set(map(str, secrets)), set(map(MaybeSecret, other_strings - secrets))
 
 
-def _find_sensitive_variables(modules: list[Module]) -> set[str]:
+def find_sensitive_variables(modules: list[Module]) -> set[str]:
+    """Return the names of the variables that any block declares as sensitive or ephemeral."""
     names = set()
     for module in modules:
         for block in module.blocks("variable"):
@@ -156,7 +177,7 @@ def _iter_suspect_attributes(
         for body in module.bodies(*_SECRET_HINTS):
             yield from body.all_attributes()
     for name in stack.options.get("backendConfigFiles", ()):
-        yield from read_settings(modules[0].directory / name).items()
+        yield from modules[0].read_settings(name).items()
 
 
 def _find_hard_coded_secrets(name: str, value: Expression) -> Iterator[str]:

@@ -1,4 +1,4 @@
-"""Prepares a stack for ``plan`` or ``apply``: masks its variables, checks it, and runs ``init``.
+"""Prepares a stack for ``plan`` or ``apply``: checks it, masks its variables, and runs ``init``.
 
 ``init`` runs once per job for each root module, workspace and set of options. It uses a private
 data directory, because ``.terraform`` would keep the backend's credentials and can serve only one
@@ -16,16 +16,20 @@ from pathlib import Path
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.opentofu.code.backends import get_workspace, resolve_backend
+from sluiceway.adapters.opentofu.code.checks import check_variables
+from sluiceway.adapters.opentofu.code.file_options import find_unusable_files
 from sluiceway.adapters.opentofu.code.modules import read_text
 from sluiceway.adapters.opentofu.code.shared_states import check_shared_state
-from sluiceway.adapters.opentofu.code.variables import collect_known_values, find_encrypted_settings
-from sluiceway.adapters.opentofu.commands import MISSING_WORKSPACE_ERROR, Commands
+from sluiceway.adapters.opentofu.code.variables import collect_known_values
+from sluiceway.adapters.opentofu.commands import MISSING_WORKSPACE_ERROR, Commands, check_cli_args
 from sluiceway.adapters.opentofu.errors import require_success
 from sluiceway.adapters.opentofu.init.lock_file import LockFile, read_locked_providers
 from sluiceway.adapters.opentofu.init.modules import keep_fetched_modules, reuse_fetched_modules
+from sluiceway.adapters.opentofu.init.private_files import write_private_files
 from sluiceway.adapters.opentofu.init.providers import SharedProviders
 from sluiceway.adapters.opentofu.job_log.writer import LogWriter
 from sluiceway.adapters.opentofu.tools import LOCK_FILE
+from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 
 # Only one `init` runs at a time. Each one links the providers that earlier ones installed, and
@@ -41,7 +45,7 @@ _SYMLINK_ERROR = "because it is a symlink"
 
 # The default paths of the local backend.
 _STATE_FILE = "terraform.tfstate"
-_WORKSPACE_DIRECTORY = "terraform.tfstate.d"
+WORKSPACE_DIRECTORY = "terraform.tfstate.d"
 
 _NO_LOCK_FILE = f"provider versions are not pinned: commit the lock file, {LOCK_FILE}"
 _INCOMPLETE_LOCK_FILE = (
@@ -76,30 +80,42 @@ class InitialisedStack:
 @contextmanager
 def initialise(workplace: Workplace) -> Iterator[InitialisedStack]:
     """Yield the initialised stack. On exit, restore its lock file if ``init`` edited it."""
-    # The log needs the modules that `Commands` reads, so the filter is looked up later.
-    commands = Commands(workplace, sieve=lambda: log.filter_stderr)
-    secret_values, plain_values = collect_known_values(
-        workplace.stack, commands.modules, workplace.environment
-    )
-    workplace.conceal(secret_values)
-    log = LogWriter(workplace.relay, plain_values | secret_values, workplace.spare)
+    _check_stack(workplace)
 
-    _check_stack(workplace, commands)
+    with write_private_files(workplace) as private_files:
+        # The log needs the modules that `Commands` reads, so the filter is looked up later.
+        commands = Commands(workplace, private_files, sieve=lambda: log.filter_stderr)
+        _check_set_values(commands)
+        secret_values, plain_values = collect_known_values(
+            workplace.stack, commands.modules, workplace.environment
+        )
+        workplace.conceal(secret_values)
+        log = LogWriter(workplace.relay, plain_values | secret_values, workplace.spare)
 
-    stack = InitialisedStack(workplace, commands, log)
-    lock_file = LockFile(workplace.directory, commands.module_job_directory)
-    with lock_file.use():
-        _init_once(commands, lock_file)
-        yield replace(stack, notes=tuple(_collect_notes(stack)))
+        stack = InitialisedStack(workplace, commands, log)
+        lock_file = LockFile(workplace.directory, commands.module_job_directory)
+        with lock_file.use():
+            _init_once(commands, lock_file)
+            yield replace(stack, notes=tuple(_collect_notes(stack)))
 
 
-def _check_stack(workplace: Workplace, commands: Commands) -> None:
-    encrypted = find_encrypted_settings(workplace.stack, workplace.root, workplace.environment)
-    if reason := next(encrypted, None):
-        raise StepFailed(reason)
-    commands.check_cli_args()
+def _check_stack(workplace: Workplace) -> None:
+    for _, file_reason in find_unusable_files(
+        workplace.stack, workplace.root, workplace.environment
+    ):
+        raise StepFailed(file_reason)
+    check_cli_args(workplace)
     if reason := check_shared_state(workplace):
         raise StepFailed(reason)
+
+
+def _check_set_values(commands: Commands) -> None:
+    secret_by_key = {key: value.is_secret for key, value in commands.workplace.settings.items()}
+    for problem in check_variables(commands.root_module, secret_by_key):
+        what = f"set.{problem.key} can't be used"
+        next_step = f"{problem.problem[0].upper()}{problem.problem[1:]}."
+        names = {"key": problem.key}
+        raise StepFailed(Reason("preparation-failed", what, next_step, names=names))
 
 
 def _collect_notes(stack: InitialisedStack) -> Iterator[str]:
@@ -205,13 +221,13 @@ def _preconfigure_local_backend(commands: Commands) -> None:
     backend_file = commands.data_directory / "terraform.tfstate"
     if commands.root_module.backend is None or backend_file.exists():
         return
-    if not (workplace.directory / _WORKSPACE_DIRECTORY).is_dir():
+    if not (workplace.directory / WORKSPACE_DIRECTORY).is_dir():
         return
 
     kind, settings = resolve_backend(workplace.stack, commands.root_module, workplace.environment)
     state_path = os.path.normpath(settings.get("path") or _STATE_FILE)
-    workspace_path = os.path.normpath(settings.get("workspace_dir") or _WORKSPACE_DIRECTORY)
-    if kind != "local" or workspace_path != _WORKSPACE_DIRECTORY:
+    workspace_path = os.path.normpath(settings.get("workspace_dir") or WORKSPACE_DIRECTORY)
+    if kind != "local" or workspace_path != WORKSPACE_DIRECTORY:
         return
     # A state at the default path really needs a migration if the backend names another path.
     if state_path != _STATE_FILE and read_text(workplace.directory / _STATE_FILE).strip():

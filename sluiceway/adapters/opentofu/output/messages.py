@@ -6,15 +6,24 @@ afterwards, and progress is logged in our own words.
 """
 
 import json
+import re
+from collections.abc import Mapping
+from dataclasses import replace
 from typing import NamedTuple
 
 from sluiceway.adapters.json_trees import Tree, as_mapping, as_string, get_child
 from sluiceway.adapters.opentofu.diagnostics import Diagnostic, parse_json_diagnostic
 from sluiceway.adapters.opentofu.job_log.writer import LogWriter
 from sluiceway.adapters.opentofu.output.outline import PlanOutline
+from sluiceway.processes.protocol import replace_private_copies
 
 _IN_PROGRESS = {"create": "creating", "update": "updating", "delete": "deleting"}
 _COMPLETED = {"create": "created", "update": "updated", "delete": "deleted"}
+
+# The tool loads an encrypted `*.auto.tfvars.json` by itself, before our decrypted copy.
+_SOPS_METADATA_WARNING = re.compile(
+    r'Value for undeclared variable\nThe root module does not declare a variable named "sops" '
+)
 
 
 class Step(NamedTuple):
@@ -25,9 +34,15 @@ class Step(NamedTuple):
 
 
 class Messages:
-    """Collects the messages of one command. ``lock_timeout`` is only used in the job log."""
+    """Collects the messages of one command. ``lock_timeout`` is only used in the job log.
 
-    def __init__(self, log: LogWriter, lock_timeout: str) -> None:
+    ``originals`` has the names that replace the paths of private files.
+    """
+
+    def __init__(
+        self, log: LogWriter, lock_timeout: str, originals: Mapping[str, str] | None = None
+    ) -> None:
+        self._originals = originals or {}
         self._log = log
         self._lock_timeout = lock_timeout
         self.tool_version: object = None
@@ -49,7 +64,7 @@ class Messages:
         if message_type == "version":
             self.tool_version = message.get("terraform", message.get("tofu"))
         elif message_type == "diagnostic":
-            self.diagnostics.append(parse_json_diagnostic(as_mapping(message.get("diagnostic"))))
+            self._record_diagnostic(parse_json_diagnostic(as_mapping(message.get("diagnostic"))))
         elif message_type == "change_summary":
             self.is_apply_complete = get_child(message.get("changes"), "operation") == "apply"
         elif message_type == "state_lock_acquire":
@@ -63,6 +78,17 @@ class Messages:
             self._record_invocation(as_mapping(message.get("hook")))
         elif message_type.startswith("apply_"):
             self._record_progress(message_type, as_mapping(message.get("hook")))
+
+    def _record_diagnostic(self, diagnostic: Diagnostic) -> None:
+        if _SOPS_METADATA_WARNING.match(diagnostic.text):
+            return
+        self.diagnostics.append(
+            replace(
+                diagnostic,
+                detail=replace_private_copies(diagnostic.detail, self._originals),
+                file=replace_private_copies(diagnostic.file, self._originals),
+            )
+        )
 
     def _record_invocation(self, hook: Tree) -> None:
         """Record a Terraform action, under the address that it has on the row."""

@@ -3,7 +3,7 @@
 A path is shown on the row, so it never leads into a sensitive value or through a secret map key.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
@@ -36,6 +36,12 @@ class Sides(NamedTuple):
 
     def get_child(self, key: str | int) -> "Sides":
         return Sides(*(get_child(node, key) for node in self))
+
+    def get_descendant(self, path: Path) -> "Sides":
+        sides = self
+        for key in path:
+            sides = sides.get_child(key)
+        return sides
 
     def child_keys(self) -> list[str | int]:
         keys = [key for node in self.values for key in child_keys(node)]
@@ -122,6 +128,25 @@ def _is_leaf(node: Any) -> bool:
     if isinstance(node, dict | list):
         return not node
     return node is not None
+
+
+def group_by_list(paths: Iterable[ChangedPath], start: int = 0) -> dict[Path, list[ChangedPath]]:
+    """Group paths by the first list that they enter after ``start`` steps.
+
+    A path that enters no list is a group of its own.
+    """
+    groups: dict[Path, list[ChangedPath]] = {}
+    for changed in paths:
+        groups.setdefault(cut_at_list(changed.path, start), []).append(changed)
+    return groups
+
+
+def cut_at_list(path: Path, start: int = 0) -> Path:
+    """Return ``path`` up to its first index, not counting the first ``start`` steps."""
+    for length in range(start, len(path)):
+        if isinstance(path[length], int):
+            return path[:length]
+    return path
 
 
 def find_replace_paths(change: Tree, secrets: ObjectSecrets) -> Iterator[Path]:

@@ -20,9 +20,10 @@ from sluiceway.adapters.opentofu.plan.attributes import (
     find_changed_paths,
     find_replace_paths,
 )
+from sluiceway.adapters.opentofu.plan.edits import build_edits
 from sluiceway.adapters.opentofu.plan.secrets import ObjectSecrets, PlanSecrets
-from sluiceway.model.changes import Change, Edit, EditOp, Op, ShownValue, Tracking
-from sluiceway.model.order import natural_key, sorted_unique
+from sluiceway.model.changes import Change, Op, ShownValue, Tracking
+from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.show_values import to_shown_value
 from sluiceway.model.trees import MISSING
@@ -50,6 +51,8 @@ class PlannedChange:
     entry: Tree = field(default_factory=dict, repr=False)
     """The plan's entry for an object. An output has only the key ``change``, an action nothing."""
     paths: tuple[ChangedPath, ...] = ()
+    invocation: Tree = field(default_factory=dict, repr=False)
+    """The arguments of an action, in the form of an object's ``change``."""
 
     @property
     def is_object(self) -> bool:
@@ -123,20 +126,19 @@ def _read_object_change(
         return PlannedChange(change, _serialise_sealed_values(entry, op, ()), entry)
 
     object_secrets = secrets.for_object(entry["change"])
-    all_paths = find_changed_paths(Sides.from_change(entry["change"]), object_secrets)
-    paths = tuple(changed for changed in all_paths if changed.path)
-    edits = [
-        build_edit(changed, _get_shown_value(changed, object_secrets, may_show))
-        for changed in paths
-    ]
+    sides = Sides.from_change(entry["change"])
+    paths = tuple(changed for changed in find_changed_paths(sides, object_secrets) if changed.path)
+    keys = [write_path(changed.path) for changed in paths]
+    shown_values = [_get_shown_value(changed, object_secrets, may_show) for changed in paths]
+    values = tuple(filter(None, shown_values))
     replace_keys = _find_replace_keys(entry, paths, object_secrets) if op == "replace" else ()
 
     change = replace(
         change,
-        changed_keys=sorted_unique((*(edit.path for edit in edits), *replace_keys)),
+        changed_keys=sorted_unique((*keys, *replace_keys)),
         replace_keys=replace_keys,
-        values=tuple(value for edit in edits for value in edit.values),
-        edits=tuple(sorted(edits, key=lambda edit: natural_key(edit.path))),
+        values=values,
+        edits=build_edits(sides, paths, object_secrets, values),
     )
     return PlannedChange(change, _serialise_sealed_values(entry, op, paths), entry, paths)
 
@@ -167,18 +169,6 @@ def build_change(entry: Tree, op: Op, tracking: Tracking | None = None) -> Chang
 
     previous = as_string(entry.get("previous_address")) if tracking == "move" else None
     return Change(address, entry["type"], name, op, tracking=tracking, previous_address=previous)
-
-
-def build_edit(changed: ChangedPath, value: ShownValue | None = None) -> Edit:
-    """Return the line that a row shows for a changed path."""
-    op: EditOp = "change"
-    if changed.is_known and changed.sides.before is None:
-        op = "add"
-    elif changed.is_known and changed.sides.after is None:
-        op = "remove"
-
-    key = write_path(changed.path)
-    return Edit(op, key, (key,), (value,) if value else ())
 
 
 def _get_shown_value(
@@ -300,7 +290,12 @@ def _read_action_invocations(plan: Tree) -> Iterator[PlannedChange]:
         name = address.replace(f"action.{entry['type']}.", "", 1)
         values = [entry.get("config_values"), _normalise_marks(entry.get("config_unknown"))]
         change = Change(address, f"action {entry['type']}", name, "create")
-        yield PlannedChange(change, canonical_string(values))
+        invocation = {
+            "after": entry.get("config_values"),
+            "after_unknown": entry.get("config_unknown"),
+            "after_sensitive": entry.get("config_sensitive"),
+        }
+        yield PlannedChange(change, canonical_string(values), invocation=invocation)
 
 
 def _describe_invocation(entry: Tree) -> str:

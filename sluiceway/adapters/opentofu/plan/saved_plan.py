@@ -14,6 +14,7 @@ from typing import Any, Self
 
 from sluiceway.adapters.json_trees import as_list, as_mapping, as_string, get_child
 from sluiceway.model.changes import Change
+from sluiceway.model.settings import SettingValue
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,6 +25,8 @@ class SavedPlan:
     digest: str = field(repr=False)
     """The digest of the file, taken right after ``plan`` wrote it."""
     refreshed: bool
+    settings: Mapping[str, SettingValue] = field(default_factory=dict, repr=False)
+    """The values of ``set``. The apply needs them again, as the file lacks ephemeral variables."""
     changes: tuple[Change, ...] = ()
     sealed_values: Mapping[str, str] = field(default_factory=dict, repr=False)
     """The values of each change that an approval covers, by address."""

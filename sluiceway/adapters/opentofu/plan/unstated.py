@@ -81,6 +81,17 @@ def list_argument_names(configuration: Configuration, node: Node) -> set[str]:
     return names
 
 
+def is_argument(blocks: Sequence[Block], name: str) -> bool:
+    """Check whether ``blocks`` may set the attribute ``name`` to an expression."""
+    # In a `.tf.json` file, `dynamic` looks like an attribute, and may generate any block.
+    return any(name in block.attributes or "dynamic" in block.attributes for block in blocks)
+
+
+def find_blocks_for(blocks: Sequence[Block], name: str) -> list[Block]:
+    """Return the nested blocks that set the attribute ``name``."""
+    return [nested for block in blocks for kind, nested in _nested_blocks(block) if kind == name]
+
+
 def find_unknown_arguments(configuration: Configuration, entry: Tree) -> set[str]:
     """Return the unknown attributes that the code sets. The provider computes the other ones."""
     blocks = configuration.blocks(get_node(entry))
@@ -92,15 +103,9 @@ def _sets_unknown_value(blocks: Sequence[Block], name: str, marks: Any) -> bool:
     """Check whether ``blocks`` may set a part of the attribute ``name`` that ``marks`` flags."""
     if not contains_true(marks):
         return False
-    if not blocks:
+    if not blocks or is_argument(blocks, name):
         return True
-
-    nested_blocks = []
-    for block in blocks:
-        # In a `.tf.json` file, `dynamic` looks like an attribute, and may generate any block.
-        if name in block.attributes or "dynamic" in block.attributes:
-            return True
-        nested_blocks += [nested for kind, nested in _nested_blocks(block) if kind == name]
+    nested_blocks = find_blocks_for(blocks, name)
     return bool(nested_blocks) and _blocks_set_unknown_value(nested_blocks, marks)
 
 

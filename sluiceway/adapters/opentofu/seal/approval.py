@@ -52,6 +52,8 @@ def compute_coverage(analysis: PlanAnalysis) -> Coverage:
     location = describe_state_location(analysis.workplace, analysis.root_module)
     inputs = {"the state's location": location}
     inputs |= analysis.outputs.unlisted_values
+    for key, setting in analysis.workplace.settings.items():
+        inputs[f"set.{key}"] = canonical_string(setting.value, keep_null=True)
     inputs |= _collect_provider_choice(analysis)
     inputs |= _collect_provider_settings(analysis)
 

@@ -19,8 +19,9 @@ def describe_gaps(analysis: PlanAnalysis, files: InputFiles) -> Iterator[str]:
         "the caller's identity", analysis.values.find_identity_reads(code.reads)
     )
 
+    variables = code.root_variables().difference(analysis.workplace.settings)
     ephemeral = {node.address for node in code.nodes if node.kind == "ephemeral"}
-    ephemeral.update(f"var.{name}" for name in code.root_variables() if analysis.is_ephemeral(name))
+    ephemeral.update(f"var.{name}" for name in variables if analysis.is_ephemeral(name))
     yield from _describe_gap("ephemeral values", sorted(ephemeral))
 
     # A policy document is computed from its arguments alone, and those are covered.
@@ -54,7 +55,7 @@ def _describe_gap(description: str, names: list[str]) -> Iterator[str]:
 
 def _find_uncovered_provider_inputs(analysis: PlanAnalysis) -> set[str]:
     """Return the providers' uncovered inputs, except sensitive variables and the job's identity."""
-    used_variables = analysis.provider_code.root_variables()
+    used_variables = analysis.provider_code.root_variables().difference(analysis.workplace.settings)
     variables = analysis.find_set_by_environment(used_variables & analysis.provider_only_variables)
     variables += filter(analysis.is_ephemeral, used_variables)
 
@@ -80,7 +81,14 @@ def describe_varying_inputs(analysis: PlanAnalysis) -> Iterator[str]:
     for name in analysis.find_set_by_environment(covered_variables):
         yield f"var.{name} from the environment"
 
+    for setting in analysis.workplace.stack.settings:
+        if setting.env:
+            yield f"set.{setting.key} from {setting.env}"
+        elif setting.stack:
+            yield f"set.{setting.key} from the output {setting.output} of {setting.stack}"
+
     provider_variables = analysis.provider_code.root_variables() & analysis.provider_only_variables
+    provider_variables.difference_update(analysis.workplace.settings)
     for name in sorted(provider_variables & analysis.assignments_in_files.keys()):
         if analysis.is_sensitive(name) and not analysis.is_ephemeral(name):
             yield f"var.{name} if a var file sets it"

@@ -100,8 +100,7 @@ class Checkout:
         root = self._workplace.root
         files = [root / "sluiceway.yaml"]
         for stack in self._stacks:
-            if stack.env_file:
-                files.append(root / stack.env_file)
+            files += [root / name for name in stack.env_files]
             if stack.tool in TOOLS:
                 for option in ("varFiles", "backendConfigFiles"):
                     files += [root / stack.path / name for name in stack.options.get(option, ())]

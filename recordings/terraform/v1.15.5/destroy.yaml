@@ -1,0 +1,542 @@
+format: 2
+scenario: destroy
+description: 'Stacks with destroy: true. One is destroyed, with a provisioner. The others are protected by prevent_destroy, were deleted by hand, share their state with a living stack, or lack their code or another stack''s output.'
+repository: octo-org/shop
+cluster: none
+versions: {terraform: v1.15.5}
+digest: sha256:7bfded933e7704bc271417945cc02a635ca8a6a663593c6d20388d0f8a6d1f51
+scenario_digest: sha256:08449ba3500675ca554d1888a83a738a
+steps:
+- preview: prevented
+  files:
+    by-hand/main.tf: |
+      terraform {
+        required_providers {
+          shelf = { source = "example.test/acme/shelf" }
+        }
+      }
+      resource "shelf_item" "gone" { name = "gone" }
+    kept/main.tf: |
+      resource "terraform_data" "db" {
+        lifecycle { prevent_destroy = true }
+      }
+    reader/main.tf: |-
+      variable "db" {}
+    renamed/main.tf: |-
+      resource "terraform_data" "db" {}
+    shop/main.tf: |
+      terraform {
+        required_providers {
+          shelf = { source = "example.test/acme/shelf" }
+        }
+      }
+
+      resource "shelf_item" "db" {
+        name     = "db"
+        zone     = "north" # can't be changed in place
+        size     = 10
+        password = "CANARY-credentials-password"
+      }
+
+      resource "shelf_item" "app" {
+        name = "app"
+        tags = { banner = "CANARY-app-banner", db = shelf_item.db.id }
+      }
+    shop/more.tf: |
+      resource "terraform_data" "backup" {
+        provisioner "local-exec" {
+          when    = destroy
+          command = "true"
+        }
+      }
+      output "db" { value = shelf_item.db.id }
+    sluiceway.yaml: |
+      stacks:
+      - path: shop
+        tool: terraform
+        options:
+          localState: true
+        destroy: true
+      - path: kept
+        tool: terraform
+        options:
+          localState: true
+        destroy: true
+      - path: by-hand
+        tool: terraform
+        options:
+          localState: true
+        destroy: true
+      - path: reader
+        tool: terraform
+        options:
+          localState: true
+        destroy: true
+        set:
+          db:
+            stack: shop
+            output: db
+      - path: no-code
+        tool: terraform
+        destroy: true
+      - path: renamed
+        name: old
+        tool: terraform
+        options:
+          localState: true
+        destroy: true
+      - path: renamed
+        name: new
+        tool: terraform
+        options:
+          localState: true
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: &version |
+      {
+        "terraform_version": "1.15.5",
+        "platform": "linux_amd64",
+        "provider_selections": {},
+        "terraform_outdated": false
+      }
+  - run: terraform init -input=false -no-color
+    in: <root>/kept
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      Initializing provider plugins found in the configuration...
+      - terraform.io/builtin/terraform is built in to Terraform
+
+      Initializing the backend...
+
+      Initializing provider plugins found in the state...
+      - terraform.io/builtin/terraform is built in to Terraform
+
+
+      Terraform has been successfully initialized!
+  - run: terraform plan -input=false -no-color -json -destroy -lock=false -out=<plan-refreshed>
+    in: <root>/kept
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    exit: 1
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"terraform_data.db: Refreshing state... [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.db: Refresh complete [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.db: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"action":"delete"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 1 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":1,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"error","@message":"Error: Instance cannot be destroyed","@module":"terraform.ui","@timestamp":"<time>","diagnostic":{"severity":"error","summary":"Instance cannot be destroyed","detail":"Resource terraform_data.db has lifecycle.prevent_destroy set, but the plan calls for this resource to be destroyed. To avoid this error and continue with the plan, either disable lifecycle.prevent_destroy or reduce the scope of the plan using the -target option.","range":{"filename":"main.tf","start":{"line":1,"column":1,"byte":0},"end":{"line":1,"column":31,"byte":30}},"snippet":{"context":null,"code":"resource \"terraform_data\" \"db\" {","start_line":1,"highlight_start_offset":0,"highlight_end_offset":30,"values":[]}},"type":"diagnostic"}
+- preview: no-code
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+- preview: shared
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+- preview: living
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: terraform init -input=false -no-color
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      Initializing provider plugins found in the configuration...
+      - terraform.io/builtin/terraform is built in to Terraform
+
+      Initializing the backend...
+
+
+
+      Terraform has been successfully initialized!
+  - run: terraform plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &plan |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"terraform_data.db: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 1 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":1,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+  - run: terraform plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan
+  - run: terraform show -json <plan-refreshed>
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.15.5","planned_values":{"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":null,"output":null,"triggers_replace":null},"sensitive_values":{}}]}},"resource_changes":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":null,"output":null,"triggers_replace":null},"after_unknown":{"id":true},"before_sensitive":false,"after_sensitive":{}}}],"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_config_key":"terraform","schema_version":0}]}},"timestamp":"<time>","applyable":true,"complete":true,"errored":false}
+- deploy: by-hand
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: terraform init -input=false -no-color
+    in: <root>/by-hand
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      Initializing provider plugins found in the configuration...
+      - Finding latest version of example.test/acme/shelf...
+      - Installing example.test/acme/shelf v1.0.0...
+      - Installed example.test/acme/shelf v1.0.0 (unauthenticated)
+
+      Initializing the backend...
+
+      Initializing provider plugins found in the state...
+      - Reusing previous version of example.test/acme/shelf
+      - Using previously-installed example.test/acme/shelf v1.0.0
+
+      Terraform has created a lock file .terraform.lock.hcl to record the provider
+      selections it made above. Include this file in your version control repository
+      so that Terraform can guarantee to make the same selections by default when
+      you run "terraform init" in the future.
+
+
+      Warning: Incomplete lock file information for providers
+
+      Due to your customized provider installation methods, Terraform was forced to
+      calculate lock file checksums locally for the following providers:
+        - example.test/acme/shelf
+
+      The current .terraform.lock.hcl file only includes checksums for linux_amd64,
+      so Terraform running on another platform will fail to install these
+      providers.
+
+      To calculate additional checksums for another platform, run:
+        terraform providers lock -platform=linux_amd64
+      (where linux_amd64 is the platform to generate)
+      Terraform has been successfully initialized!
+  - run: terraform plan -input=false -no-color -json -destroy -lock-timeout=60s -out=<plan-refreshed>
+    in: <root>/by-hand
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"shelf_item.gone: Refreshing state... [id=item-gone]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.gone","module":"","resource":"shelf_item.gone","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"gone","resource_key":null},"id_key":"id","id_value":"item-gone"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.gone: Refresh complete","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.gone","module":"","resource":"shelf_item.gone","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"gone","resource_key":null}},"type":"refresh_complete"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+- deploy: deploy
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: terraform init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      Initializing provider plugins found in the configuration...
+      - terraform.io/builtin/terraform is built in to Terraform
+      - Finding latest version of example.test/acme/shelf...
+      - Installing example.test/acme/shelf v1.0.0...
+      - Installed example.test/acme/shelf v1.0.0 (unauthenticated)
+
+      Initializing the backend...
+
+      Initializing provider plugins found in the state...
+      - terraform.io/builtin/terraform is built in to Terraform
+      - Reusing previous version of example.test/acme/shelf
+      - Using previously-installed example.test/acme/shelf v1.0.0
+
+      Terraform has created a lock file .terraform.lock.hcl to record the provider
+      selections it made above. Include this file in your version control repository
+      so that Terraform can guarantee to make the same selections by default when
+      you run "terraform init" in the future.
+
+
+      Warning: Incomplete lock file information for providers
+
+      Due to your customized provider installation methods, Terraform was forced to
+      calculate lock file checksums locally for the following providers:
+        - example.test/acme/shelf
+
+      The current .terraform.lock.hcl file only includes checksums for linux_amd64,
+      so Terraform running on another platform will fail to install these
+      providers.
+
+      To calculate additional checksums for another platform, run:
+        terraform providers lock -platform=linux_amd64
+      (where linux_amd64 is the platform to generate)
+      Terraform has been successfully initialized!
+  - run: terraform plan -input=false -no-color -json -destroy -lock-timeout=60s -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.backup: Refreshing state... [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.backup: Refresh complete [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.app: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"delete"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.db: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"delete"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.backup: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"action":"delete"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 3 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":3,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 1","@module":"terraform.ui","@timestamp":"<time>","outputs":{"db":{"sensitive":false,"action":"delete"}},"type":"outputs"}
+  - run: terraform show -json <plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.15.5","planned_values":{"root_module":{}},"resource_changes":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","change":{"actions":["delete"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"after":null,"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"after_sensitive":false}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","change":{"actions":["delete"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after":null,"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":false}},{"address":"terraform_data.backup","mode":"managed","type":"terraform_data","name":"backup","provider_name":"terraform.io/builtin/terraform","change":{"actions":["delete"],"before":{"id":"<id-2>","input":null,"output":null,"triggers_replace":null},"after":null,"after_unknown":{},"before_sensitive":{},"after_sensitive":false}}],"output_changes":{"db":{"actions":["delete"],"before":"item-db","after":null,"after_unknown":false,"before_sensitive":false,"after_sensitive":false}},"prior_state":{"format_version":"1.0","terraform_version":"1.15.5","values":{"outputs":{"db":{"sensitive":false,"value":"item-db","type":"string"}},"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"depends_on":["shelf_item.db"]},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}},{"address":"terraform_data.backup","mode":"managed","type":"terraform_data","name":"backup","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-2>","input":null,"output":null,"triggers_replace":null},"sensitive_values":{}}]}}},"configuration":{"provider_config":{"shelf":{"name":"shelf","full_name":"example.test/acme/shelf"},"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"outputs":{"db":{"expression":{"references":["shelf_item.db.id","shelf_item.db"]}}},"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_config_key":"shelf","expressions":{"name":{"constant_value":"app"},"tags":{"references":["shelf_item.db.id","shelf_item.db"]}},"schema_version":0},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_config_key":"shelf","expressions":{"name":{"constant_value":"db"},"password":{"constant_value":"CANARY-credentials-password"},"size":{"constant_value":10},"zone":{"constant_value":"north"}},"schema_version":0},{"address":"terraform_data.backup","mode":"managed","type":"terraform_data","name":"backup","provider_config_key":"terraform","provisioners":[{"type":"local-exec","expressions":{"command":{"constant_value":"true"}}}],"schema_version":0}]}},"relevant_attributes":[{"resource":"shelf_item.db","attribute":["id"]}],"timestamp":"<time>","applyable":true,"complete":true,"errored":false}
+  - run: terraform state pull
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |+
+      {
+        "version": 4,
+        "terraform_version": "1.15.5",
+        "serial": 1,
+        "lineage": "<id-3>",
+        "outputs": {
+          "db": {
+            "value": "item-db",
+            "type": "string"
+          }
+        },
+        "resources": [
+          {
+            "mode": "managed",
+            "type": "shelf_item",
+            "name": "app",
+            "provider": "provider[\"example.test/acme/shelf\"]",
+            "instances": [
+              {
+                "schema_version": 0,
+                "attributes": {
+                  "access": {
+                    "token": "CANARY-TOKEN-1",
+                    "url": "shelf://app"
+                  },
+                  "any": null,
+                  "id": "item-app",
+                  "labels": null,
+                  "name": "app",
+                  "password": null,
+                  "region": null,
+                  "revision": 1,
+                  "rule": [],
+                  "secret_wo": null,
+                  "secret_wo_version": null,
+                  "size": null,
+                  "step": [],
+                  "tags": {
+                    "banner": "CANARY-app-banner",
+                    "db": "item-db"
+                  },
+                  "tags_all": {
+                    "banner": "CANARY-app-banner",
+                    "db": "item-db"
+                  },
+                  "wait": null,
+                  "zone": null
+                },
+                "sensitive_attributes": [
+                  [
+                    {
+                      "type": "get_attr",
+                      "value": "access"
+                    },
+                    {
+                      "type": "get_attr",
+                      "value": "token"
+                    }
+                  ],
+                  [
+                    {
+                      "type": "get_attr",
+                      "value": "password"
+                    }
+                  ]
+                ],
+                "identity_schema_version": 0,
+                "dependencies": [
+                  "shelf_item.db"
+                ]
+              }
+            ]
+          },
+          {
+            "mode": "managed",
+            "type": "shelf_item",
+            "name": "db",
+            "provider": "provider[\"example.test/acme/shelf\"]",
+            "instances": [
+              {
+                "schema_version": 0,
+                "attributes": {
+                  "access": {
+                    "token": "CANARY-TOKEN-1",
+                    "url": "shelf://db"
+                  },
+                  "any": null,
+                  "id": "item-db",
+                  "labels": null,
+                  "name": "db",
+                  "password": "CANARY-credentials-password",
+                  "region": null,
+                  "revision": 1,
+                  "rule": [],
+                  "secret_wo": null,
+                  "secret_wo_version": null,
+                  "size": 10,
+                  "step": [],
+                  "tags": null,
+                  "tags_all": null,
+                  "wait": null,
+                  "zone": "north"
+                },
+                "sensitive_attributes": [
+                  [
+                    {
+                      "type": "get_attr",
+                      "value": "access"
+                    },
+                    {
+                      "type": "get_attr",
+                      "value": "token"
+                    }
+                  ],
+                  [
+                    {
+                      "type": "get_attr",
+                      "value": "password"
+                    }
+                  ]
+                ],
+                "identity_schema_version": 0
+              }
+            ]
+          },
+          {
+            "mode": "managed",
+            "type": "terraform_data",
+            "name": "backup",
+            "provider": "provider[\"terraform.io/builtin/terraform\"]",
+            "instances": [
+              {
+                "schema_version": 0,
+                "attributes": {
+                  "id": "<id-2>",
+                  "input": null,
+                  "output": null,
+                  "triggers_replace": null
+                },
+                "sensitive_attributes": [],
+                "identity_schema_version": 0
+              }
+            ]
+          }
+        ],
+        "check_results": null
+      }
+
+  - run: terraform init -input=false -no-color -var-file=<set>
+    in: <root>/reader
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &init |
+      Initializing provider plugins found in the configuration...
+
+      Initializing the backend...
+
+
+
+      Terraform has been successfully initialized!
+  - run: terraform plan -input=false -no-color -json -destroy -lock=false -out=<plan-refreshed> -var-file=<set>
+    in: <root>/reader
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &plan-2 |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+  - run: terraform apply -input=false -no-color -json -lock-timeout=5m <plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"shelf_item.app: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"delete"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.db: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"delete"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.backup: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"action":"delete"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.app: Destroying... [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"delete","id_key":"id","id_value":"item-app"},"type":"apply_start"}
+      {"@level":"info","@message":"shelf_item.app: Destruction complete after <took>","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"delete","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"shelf_item.db: Destroying... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"delete","id_key":"id","id_value":"item-db"},"type":"apply_start"}
+      {"@level":"info","@message":"shelf_item.db: Destruction complete after <took>","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"delete","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"terraform_data.backup: Destroying... [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"action":"delete","id_key":"id","id_value":"<id-2>"},"type":"apply_start"}
+      {"@level":"info","@message":"terraform_data.backup: Provisioning with 'local-exec'...","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"provisioner":"local-exec"},"type":"provision_start"}
+      {"@level":"info","@message":"terraform_data.backup: (local-exec): Executing: [\"/bin/sh\" \"-c\" \"true\"]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"provisioner":"local-exec","output":"Executing: [\"/bin/sh\" \"-c\" \"true\"]"},"type":"provision_progress"}
+      {"@level":"info","@message":"terraform_data.backup: (local-exec) Provisioning complete","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"provisioner":"local-exec"},"type":"provision_complete"}
+      {"@level":"info","@message":"terraform_data.backup: Destruction complete after <took>","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"action":"delete","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"Apply complete! Resources: 0 added, 0 changed, 3 destroyed.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":3,"action_invocation":0,"operation":"apply"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 0","@module":"terraform.ui","@timestamp":"<time>","outputs":{},"type":"outputs"}
+- preview: after
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: terraform init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &init-2 |
+      Initializing provider plugins found in the configuration...
+      - terraform.io/builtin/terraform is built in to Terraform
+      - Finding latest version of example.test/acme/shelf...
+      - Installing example.test/acme/shelf v1.0.0...
+      - Installed example.test/acme/shelf v1.0.0 (unauthenticated)
+
+      Initializing the backend...
+
+      Initializing provider plugins found in the state...
+
+      Terraform has created a lock file .terraform.lock.hcl to record the provider
+      selections it made above. Include this file in your version control repository
+      so that Terraform can guarantee to make the same selections by default when
+      you run "terraform init" in the future.
+
+
+      Warning: Incomplete lock file information for providers
+
+      Due to your customized provider installation methods, Terraform was forced to
+      calculate lock file checksums locally for the following providers:
+        - example.test/acme/shelf
+
+      The current .terraform.lock.hcl file only includes checksums for linux_amd64,
+      so Terraform running on another platform will fail to install these
+      providers.
+
+      To calculate additional checksums for another platform, run:
+        terraform providers lock -platform=linux_amd64
+      (where linux_amd64 is the platform to generate)
+      Terraform has been successfully initialized!
+  - run: terraform plan -input=false -no-color -json -destroy -lock=false -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan-2
+- preview: without-output
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: terraform init -input=false -no-color
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init-2
+  - run: terraform state pull
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |+
+      {
+        "version": 4,
+        "terraform_version": "1.15.5",
+        "serial": 1,
+        "lineage": "<id-3>",
+        "outputs": {},
+        "resources": [],
+        "check_results": null
+      }
+
+  - run: terraform init -input=false -no-color
+    in: <root>/reader
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: terraform state pull
+    in: <root>/reader
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}

@@ -1,0 +1,1 @@
+../opentofu/set-and-outputs.yaml

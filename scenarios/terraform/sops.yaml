@@ -1,0 +1,1 @@
+../opentofu/sops.yaml

@@ -1,0 +1,60 @@
+"""Finds what ``autoDeploy`` must know about a plan. None of it takes a further command."""
+
+from sluiceway.adapters.json_trees import as_mapping, as_string, get_child
+from sluiceway.adapters.opentofu.code.configuration import INSTANCE_KEY
+from sluiceway.adapters.opentofu.drift_detection import find_drift
+from sluiceway.adapters.opentofu.plan.secrets import prior_resources
+from sluiceway.adapters.opentofu.plan.unstated import Provisioners, find_deferred_reads
+from sluiceway.adapters.opentofu.planner import PlanRun
+from sluiceway.model.facts import Facts
+from sluiceway.model.order import sorted_unique
+
+NO_CHANGES = Facts(is_first_deploy=True)
+"""The facts of an empty plan. It is not read, so we can't tell whether there is a state."""
+
+_PROGRAM_DATA_SOURCE = "external"
+
+
+def find_facts(run: PlanRun, provisioners: Provisioners) -> Facts:
+    code_types = [
+        planned.change.type
+        for planned in run.content.changes
+        if planned.is_action or provisioners.may_run_for(planned)
+    ]
+    if any(node.head[1] == _PROGRAM_DATA_SOURCE for node in find_deferred_reads(run.content.tree)):
+        code_types.append(_PROGRAM_DATA_SOURCE)
+
+    return Facts(
+        is_first_deploy=not _was_deployed(run),
+        code_types=sorted_unique(code_types),
+        overwritten=sorted_unique(change.address for change in find_drift(run)),
+        previous_types=_find_previous_types(run),
+    )
+
+
+def _find_previous_types(run: PlanRun) -> dict[str, str]:
+    previous_types = {}
+    for planned in run.content.changes:
+        previous_address = as_string(planned.entry.get("previous_address"))
+        if previous_address:
+            *_, previous_type, _name = INSTANCE_KEY.sub("", previous_address).split(".")
+            if previous_type != planned.change.type:
+                previous_types[planned.change.address] = previous_type
+    return previous_types
+
+
+def _was_deployed(run: PlanRun) -> bool:
+    """Check whether the state had an object or an output before the plan."""
+    plan = run.content.tree
+    outputs = as_mapping(plan.get("output_changes")).values()
+    has_outputs = any(get_child(output, "before") is not None for output in outputs)
+    if has_outputs or plan.get("resource_drift"):
+        return True
+
+    # The plan adds the objects that it imports to its prior state.
+    changes = [planned.change for planned in run.content.changes]
+    imported = {change.address for change in changes if change.tracking == "import"}
+    return any(
+        resource.get("mode") == "managed" and as_string(resource.get("address")) not in imported
+        for resource in prior_resources(plan)
+    )
