@@ -87,6 +87,11 @@ def _many(seeds: range, steps: int) -> int:
         totals.update(records=len(run.server.state.deployments), requests=len(run.server.exchanges))
         faults.update(fault for _, fault in run.server.faults.happened)
         totals.update(attacks=run.attacker.moves)
+        totals["deploys by rule"] += sum(
+            bool(record.payload.get("rule")) and record.own[-1].state == "success"
+            for record in run.server.state.deployments
+            if record.own
+        )
         kinds.update({problem.partition(":")[0] for problem in found} & KINDS)
         if found:
             failed.append(seed)

@@ -45,9 +45,11 @@ from sluiceway.dashboard.deployments.records import (
 from sluiceway.dashboard.deployments.rules import TickerCheck, get_checkout_rules
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.issue.lookup import find_dashboard, parse_issue
+from sluiceway.dashboard.issue.notifications import Notifier
 from sluiceway.dashboard.issue.writing import update_board
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.rows import Row
+from sluiceway.runs.dependencies import find_readers
 
 DIED_DURING_DEPLOY = "The run ended without a result: how far the deploy came can't be told."
 DIED_BEFORE_DEPLOY = "The run ended before the deploy began. Nothing was deployed."
@@ -68,8 +70,10 @@ def settle(step: Step, limit: int | None = None) -> None:
 
     step.result.url = issue.url
     all_ended = bool(records) and not any(record.is_open for record in records.values())
-    redraw = partial(_redraw_rows, step, records=records, initial_board=board)
+    notifier = Notifier(step)
+    redraw = partial(_redraw_rows, step, records=records, initial_board=board, notifier=notifier)
     written = update_board(step, issue.number, redraw, cached_issue=issue if all_ended else None)
+    notifier.send(issue.number)
     if find_stacks_without_preview(step, written.board):
         step.result.rescan = True
 
@@ -201,7 +205,11 @@ def _end_record(step: Step, record: Record, description: str, state: State = Sta
 
 
 def _redraw_rows(
-    step: Step, board: Board, records: Mapping[int, Record], initial_board: Board
+    step: Step,
+    board: Board,
+    records: Mapping[int, Record],
+    initial_board: Board,
+    notifier: Notifier,
 ) -> Board:
     """Draw the rows of open records, and redraw the rows whose record has ended.
 
@@ -219,7 +227,7 @@ def _redraw_rows(
     for row in board.rows.values():
         has_ended = row.stack not in open_records and row.deployment in checked_ids
         if row.state in WORKING_STATES and has_ended:
-            board = _redraw_ended_row(step, board, row, records.get(row.deployment or 0))
+            board = _redraw_ended_row(step, board, row, records.get(row.deployment or 0), notifier)
     return board
 
 
@@ -234,7 +242,9 @@ def _needs_record_row(
     return (current_row.state, current_row.deployment) != (new_row.state, new_row.deployment)
 
 
-def _redraw_ended_row(step: Step, board: Board, row: DashboardRow, record: Record | None) -> Board:
+def _redraw_ended_row(
+    step: Step, board: Board, row: DashboardRow, record: Record | None, notifier: Notifier
+) -> Board:
     """Redraw a row from the result of its record alone, without a preview."""
     stack = row.stack
     tool = step.stacks[stack].tool if stack in step.stacks else ""
@@ -245,9 +255,21 @@ def _redraw_ended_row(step: Step, board: Board, row: DashboardRow, record: Recor
             result = make_unknown_row(stack, tool, SUPERSEDED)
         else:
             result = Row(stack, tool, "in-sync", outcome="deployed")
-        return replace_rows(board, draw_row(result, step.settings))
+        return _outdate_readers(step, replace_rows(board, draw_row(result, step.settings)), stack)
 
     reason = record.description if record else "Its deployment record is gone."
     failed = FailedDeploy(record.since, record.run, reason) if record else row.failed
     result = make_unknown_row(stack, tool, reason.rstrip("."), TICK_AGAIN)
-    return replace_rows(board, draw_row(result, step.settings, failed=failed))
+    board = replace_rows(board, draw_row(result, step.settings, failed=failed))
+    return notifier.observe(board, result, reason)
+
+
+def _outdate_readers(step: Step, board: Board, source: str) -> Board:
+    """Request a scan of the readers of a stack whose job died before it could preview them."""
+    for stack in find_readers([source], step.stacks.values()):
+        row = board.rows.get(stack)
+        if row and row.state not in WORKING_STATES and not is_superseded(step, board, stack):
+            reason = f"The outputs of {source} may have changed"
+            unknown = make_unknown_row(stack, step.stacks[stack].tool, reason)
+            board = replace_rows(board, draw_row(unknown, step.settings, failed=row.failed))
+    return board

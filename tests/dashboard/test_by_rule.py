@@ -92,6 +92,16 @@ def test_other_runs_do_not_lose_a_push(world: World, case: str) -> None:
     assert deployed(world) == ["net"]
 
 
+def test_a_push_deploys_although_a_later_commit_was_scanned_first(world: World) -> None:
+    world.push("net")
+    waiting_run = world.server.state.start_run("push")
+    later = world.push("db")
+    world.job("schedule")
+    world.run = waiting_run
+    assert world.command("auto", "push").code == 0
+    assert (deployed(world), world.board.root.scan_sha, world.states["db"]) == (["net"], later, "pending")
+
+
 @pytest.mark.parametrize("moment", ["before the scan", "before the deploy"])
 def test_a_later_commit_leaves_the_stack_to_its_own_run(world: World, moment: str) -> None:
     world.push("net")

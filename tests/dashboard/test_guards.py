@@ -82,6 +82,16 @@ def test_stacks_are_destroyed_in_reverse_order_and_their_entries_can_go(world: W
     assert (list(world.states), world.board.undeclared) == (["db"], ())
 
 
+def test_a_destroy_is_refused_if_a_dependent_has_come_back(world: World, ada: Person) -> None:
+    world.declare(net="destroy: true", web="destroy: true, dependsOn: [net]")
+    world.cluster.stacks["net"] = Live(code=1, gone=True)
+    world.job("schedule")
+    world.cluster.stacks["web"] = Live(code=1, gone=True)
+    ada.tick(1, "**`net`**")
+    assert (world.after_edit().code, world.cluster.deploys) == (1, [])
+    assert "must be destroyed first" in world.dashboard.comments[-1].body
+
+
 def test_a_deployed_stack_that_lost_its_entry_keeps_a_line(world: World, ada: Person) -> None:
     world.first_scan("net", "web")
     ada.tick(1, "**`web`**")

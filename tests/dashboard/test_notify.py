@@ -63,6 +63,15 @@ def test_a_deploy_that_keeps_failing_is_announced_once(world: World, ada: Person
     assert "The deploy failed." in world.dashboard.comments[-1].body
 
 
+def test_a_deploy_whose_run_died_is_announced_once(world: World, ada: Person) -> None:
+    world.push("web")
+    world.job("push")
+    ada.tick(1, "**`web`**")
+    with world.workflow("issues", "cancelled"):
+        world.command("resolve")
+    assert (scan(world), scan(world)) == (["web"], [])
+
+
 def test_without_the_key_nothing_is_announced_or_stored(world: World) -> None:
     world.cluster.stacks["web"].drift = 1
     assert scan(world) == ["web"]

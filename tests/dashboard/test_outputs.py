@@ -10,7 +10,7 @@ from sluiceway.dashboard.body import parse_body
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.facts import Facts
 from sluiceway.model.sealing import Seals
-from tests.dashboard.github.standin import Person
+from tests.dashboard.github.standin import Died, Person
 from tests.dashboard.world import World
 from tests.fakes import CONFLICT
 
@@ -80,6 +80,20 @@ def test_a_job_that_cannot_preview_the_reader_asks_for_a_scan(system: World, ada
         assert system.apply(entry["deployment"]).code == 0
         assert system.command("settle").result["rescan"] is True
     assert system.row("web").unseen
+
+
+def test_a_reader_is_scanned_although_the_job_of_its_source_died(system: World, ada: Person) -> None:
+    def die() -> None:
+        raise Died
+
+    system.push("db")
+    system.job("push")
+    system.cluster.after_deploy = lambda _stack: system.server.faults.before("issues/update", die)
+    ada.tick(1, "**`db`**")
+    with pytest.raises(Died):
+        system.after_edit()
+    assert (system.records("db"), system.states["web"]) == (["success"], "waiting")
+    assert (system.after_edit().code, system.states["web"]) == (0, "pending")
 
 
 def test_parallel_deploys_overlap_and_keep_their_order(world: World, ada: Person) -> None:

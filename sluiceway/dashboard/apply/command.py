@@ -206,7 +206,7 @@ def _deploy(step: Step, gate: Gate) -> DeployResult:
     progress.end(stack, row)
 
     outcome = row.outcome or "failed"
-    refusal = gate.refusal or _explain_blocker(step, row)
+    refusal = gate.refusal or (_explain_blocker(step, row) if outcome == "refused" else "")
     next_row = _report_and_preview_again(step, row, outcome, drift=approval.drift)
     return DeployResult(
         record=gate.record,
@@ -220,9 +220,11 @@ def _deploy(step: Step, gate: Gate) -> DeployResult:
 
 
 def _explain_blocker(step: Step, row: Row) -> str:
-    """Return why the fresh row could not be approved at all, or an empty string."""
+    """Return why the fresh row was refused before it reached the gate, or an empty string."""
     if row.state == "waiting":
         return "It waits for outputs of another stack."
+    if row.destroys and row.hash and not (row.reason or step.job.is_interrupted()):
+        return "The stacks that depend on it must be destroyed first."
     return " ".join(describe_blocker(row, brief=step.settings.redact))
 
 

@@ -4,6 +4,7 @@ A push is compared with the last scanned commit, and not with the previous push,
 drops the runs of pushes that are still waiting when another push arrives.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from sluiceway.dashboard.body import Board, DashboardRow
@@ -47,12 +48,21 @@ def _choose_for_old_checkout(
     step: Step, board: Board, still_current: frozenset[str], *, only_urgent: bool
 ) -> Scope:
     """Limit the scan to the stacks that the later, scanned commit has not changed."""
-    wanted = find_stacks_without_preview(step, board) if only_urgent else tuple(step.stacks)
+    is_push = step.run.event == "push"
+    wanted: Iterable[str] = step.stacks
+    if is_push:
+        # Their rows are up to date, but only this run may deploy them by rule.
+        wanted = sorted_unique(find_pushed_stacks(step, board))
+    elif only_urgent:
+        wanted = find_stacks_without_preview(step, board)
     stacks = tuple(stack for stack in wanted if stack in still_current)
 
     later_commit = board.root.scan_sha[:7] if board.root else ""
-    if step.run.event == "push" or not stacks:
+    if not stacks:
         return Scope((), f"A later commit ({later_commit}) was scanned already.", superseded=True)
+    if is_push:
+        explanation = f"A later commit ({later_commit}) was scanned. Only stacks with rules remain."
+        return Scope(stacks, explanation, full=False)
     explanation = (
         f"{len(stacks)} of {len(step.stacks)} stacks are scanned: "
         f"a later commit ({later_commit}) touches the others."
