@@ -12,7 +12,7 @@ from threading import Lock
 
 from sluiceway.adapters.base import LooksAgain, Plan, Waits, Workplace
 from sluiceway.model.advice import add_context_to_commands
-from sluiceway.model.notes import REFUSED, Note
+from sluiceway.model.notes import NEEDS_APPROVAL, REFUSED, Note, get_note_id
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import Outcome, Row
@@ -355,7 +355,8 @@ class _PreviewedDeploy:
         row = replace(self.row, running=None, done=deploy_result.done)
         row = add_new_notes(row, deploy_result.notes)
         if isinstance(deploy_result, Deployed):
-            return replace(row, outcome="deployed")
+            notes = tuple(note for note in row.notes if get_note_id(note) != NEEDS_APPROVAL)
+            return replace(row, outcome="deployed", notes=notes)
         return replace(row, outcome=_failure_outcome(deploy_result), reason=deploy_result.reason)
 
     def _open_deploy_workplace(self) -> AbstractContextManager[Workplace]:

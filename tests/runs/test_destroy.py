@@ -92,3 +92,10 @@ def test_rules_block_a_destroy_and_a_repair(world: World, rules: Rules) -> None:
     assert deploy(world.job(adapter, stacks), stacks, repair_drift=True) == [("app", "refused"), ("old", "refused")]
     assert adapter.repairs == []
     assert all(plan.left for plan in adapter.plans)
+
+
+def test_deployed_row_no_longer_says_that_it_needs_an_approval(world: World) -> None:
+    app = stack("app", rules=Rules(auto_deploy=()))
+    job = world.job(CapableAdapter(previews={"app": [DELETE]}), [app])
+    (deployed,) = deploy_stacks(job, [app], DeployOptions(lambda row: Approved(row.hash)))
+    assert (len(preview_stack(job, app).notes), deployed.notes, deployed.auto_deploy) == (1, (), False)
