@@ -3,6 +3,7 @@ description: >-
   whether the program itself is random.
 example: pulumi-cases
 repository: octo-org/shop
+values: true
 showValues: [text]
 steps:
   - write: lab/__main__.py

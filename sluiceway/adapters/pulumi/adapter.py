@@ -8,6 +8,7 @@ from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Sighti
 from sluiceway.adapters.builtin import BuiltInAdapter, expect_type
 from sluiceway.adapters.errors import returns_failure
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, ToolDiff
+from sluiceway.model.settings import Outputs
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
 
@@ -45,6 +46,22 @@ class PulumiAdapter(BuiltInAdapter):
 
         return check_stack(stack, root)
 
+    def check_settings(self, stack: Stack, root: Path) -> list[FileProblem]:
+        from sluiceway.adapters.pulumi.settings import check_settings
+
+        return check_settings(stack, root)
+
+    def store(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> str | None:
+        from sluiceway.adapters.pulumi.neighbours import locate_state
+
+        location = locate_state(stack, root, environment)
+        return ascii(location) if location else None
+
+    def usual_protections(self, root: Path, paths: tuple[str, ...]) -> tuple[str, ...]:
+        from sluiceway.adapters.pulumi.project.protections import list_usual_protections
+
+        return list_usual_protections(root, paths)
+
     def warnings(
         self, stack: Stack, root: Path, environment: Mapping[str, str]
     ) -> list[FileProblem]:
@@ -67,9 +84,23 @@ class PulumiAdapter(BuiltInAdapter):
 
     @returns_failure
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview:
+        from sluiceway.adapters.pulumi.facts import add_facts
         from sluiceway.adapters.pulumi.preview import preview
 
-        return preview(place, keep=keep)
+        return add_facts(place, preview(place, keep=keep))
+
+    @returns_failure
+    def preview_destroy(self, place: Workplace, *, keep: bool = False) -> Preview:
+        from sluiceway.adapters.pulumi.destroy import preview_destroy
+        from sluiceway.adapters.pulumi.facts import add_facts
+
+        return add_facts(place, preview_destroy(place, keep=keep))
+
+    @returns_failure
+    def read_outputs(self, place: Workplace) -> Outputs:
+        from sluiceway.adapters.pulumi.outputs import read_outputs
+
+        return read_outputs(place)
 
     @returns_failure
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck:

@@ -8,7 +8,7 @@ from sluiceway.adapters.json_trees import Tree, as_list, as_mapping, as_string, 
 from sluiceway.adapters.pulumi.output.events import Step, is_provider, resource_name
 from sluiceway.adapters.pulumi.output.properties import find_secret_paths, surely_differ
 from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
-from sluiceway.adapters.pulumi.output.secrets import Secrets
+from sluiceway.adapters.pulumi.output.secrets import SafePath, Secrets
 from sluiceway.model.changes import Change, Edit, EditOp, ShownValue
 from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.paths import Path, write_path
@@ -26,6 +26,8 @@ class ChangedKey(NamedTuple):
     value_path: Path | None = None
     """Where the value is among the inputs, unless it is secret."""
     forces_replace: bool = False
+    known_path: Path = ()
+    """Where the value, or the nearest one above it, is. It is empty for a setting."""
 
 
 def find_changed_properties(step: Step, secrets: Secrets) -> list[ChangedKey]:
@@ -38,17 +40,19 @@ def find_changed_properties(step: Step, secrets: Secrets) -> list[ChangedKey]:
         if safe_path.value_path is None and safe_path.text != provider_path:
             op = "change"
         forces_replace = diff_kind.endswith("-replace")
-        keys.append(ChangedKey(safe_path.text, op, safe_path.value_path, forces_replace))
+        keys.append(_make_key(safe_path, op, forces_replace=forces_replace))
 
     if not any(key.forces_replace for key in keys):
         for replace_key in as_list(step.metadata.get("keys")):
             safe_path = secrets.make_safe_path(step.urn, as_string(replace_key))
-            keys.append(
-                ChangedKey(safe_path.text, value_path=safe_path.value_path, forces_replace=True)
-            )
+            keys.append(_make_key(safe_path, "change", forces_replace=True))
 
     # Keys that start with two underscores are the provider's own, and only shown as a last resort.
     return [key for key in keys if not key.text.startswith("__")] or keys
+
+
+def _make_key(path: SafePath, op: EditOp, *, forces_replace: bool) -> ChangedKey:
+    return ChangedKey(path.text, op, path.value_path, forces_replace, path.known_path)
 
 
 def _read_diff_kinds(step: Step) -> dict[str, str]:
@@ -99,7 +103,8 @@ def find_new_secrets(step: Step, secrets: Secrets, old_paths: set[Path]) -> Iter
     for path in secret_paths_in_state(step.new) - old_paths:
         was_inside_secret = any(path[:end] in old_paths for end in range(len(path)))
         if not was_inside_secret and get_at_path(step.old, path) is not MISSING:
-            yield ChangedKey(secrets.make_safe_path(step.urn, write_path(path[1:])).text)
+            safe_path = secrets.make_safe_path(step.urn, write_path(path[1:]))
+            yield ChangedKey(safe_path.text, known_path=safe_path.known_path)
 
 
 def secret_paths_in_state(state: Tree) -> set[Path]:
@@ -117,13 +122,12 @@ def find_changed_outputs(root: Step, secret_outputs: Collection[str]) -> Iterato
         if not (is_added or surely_differ(old, new) or name in secret_outputs):
             continue
 
-        path = write_path(("outputs", name))
+        op: EditOp = "change"
         if old is None:
-            yield ChangedKey(path, "add")
+            op = "add"
         elif new is None:
-            yield ChangedKey(path, "remove")
-        else:
-            yield ChangedKey(path)
+            op = "remove"
+        yield ChangedKey(write_path(("outputs", name)), op, known_path=(name,))
 
 
 def add_changed_keys(change: Change, keys: Sequence[ChangedKey]) -> Change:

@@ -69,6 +69,7 @@ class PlannedChange:
     remarks: tuple[str, ...] = ()
     runs_code: bool = False
     """Whether deploying it runs the project's own hook, dynamic provider or plugin."""
+    keys: Sequence[ChangedKey] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -193,7 +194,7 @@ def _plan_root(
         keys.append(ChangedKey(TRIGGER, "add"))
     if not keys:
         return None
-    return PlannedChange(add_changed_keys(make_change(root.urn, "update"), keys), root)
+    return PlannedChange(add_changed_keys(make_change(root.urn, "update"), keys), root, keys=keys)
 
 
 def _plan_default_providers(
@@ -203,8 +204,9 @@ def _plan_default_providers(
     last_steps = {step.urn: step for step in steps if step.op in ("same", "update", "replace")}
     for urn, step in last_steps.items():
         if is_engine_provider(urn) and settings_by_urn.get(urn):
-            keys = [ChangedKey(write_path((name,))) for name in settings_by_urn[urn]]
-            yield PlannedChange(add_changed_keys(make_change(urn, "update"), keys), step)
+            paths = [(name,) for name in sorted(settings_by_urn[urn])]
+            keys = [ChangedKey(write_path(path), known_path=path) for path in paths]
+            yield PlannedChange(add_changed_keys(make_change(urn, "update"), keys), step, keys=keys)
 
 
 def _plan_leftover(address: str, step: Step) -> PlannedChange:
@@ -282,7 +284,7 @@ def _plan_kept_resource(
         return None
 
     remarks = (*_remarks_on_old_object(step, steps_by_op), *_remarks_on_unknowns(step))
-    return PlannedChange(add_changed_keys(change, keys), step, remarks)
+    return PlannedChange(add_changed_keys(change, keys), step, remarks, keys=keys)
 
 
 def _delete_or_forget(step: Step) -> Change:

@@ -117,6 +117,26 @@ def up(
     return replace(command, watch=on_line, writes=True, cut_all=("violates plan",))
 
 
+def destroy(
+    workplace: Workplace,
+    config_file: Path | None,
+    on_line: Callable[[str], None],
+    *,
+    run_program: bool,
+) -> Command:
+    """Return the command that deletes all that the state lists. Delete hooks need the program."""
+    flags = ["--run-program"] if run_program else []
+    command = _stack_command(workplace, "destroy", "--yes", "--skip-preview", "--json", *flags)
+    return replace(_add_config_file(command, config_file), watch=on_line, writes=True)
+
+
+def set_secret(workplace: Workplace, config_file: Path, key: str, secret: str) -> Command:
+    """Return the command that encrypts a value into a private stack file."""
+    command = _stack_command(workplace, "config", "set", "--secret", key)
+    # Pulumi removes one line break from the end.
+    return replace(_add_config_file(command, config_file), stdin=f"{secret}\n".encode())
+
+
 def config(workplace: Workplace, config_file: Path | None) -> Command:
     """Return the command that prints the stack's decrypted config."""
     command = _stack_command(workplace, "config", "--json", "--show-secrets")

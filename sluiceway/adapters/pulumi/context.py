@@ -21,11 +21,13 @@ class StackContext:
     state: State
     stack_file: Path
     config_file: Path | None = None
-    """The private copy of ``stack_file``, if Pulumi must use one."""
+    """The private copy of ``stack_file``, if it has no key or the stack has ``set``."""
 
     def find_config_keys_in_files(self) -> set[str]:
-        """Return the config keys that come from the two files and not from an ESC environment."""
-        files = (self.stack_file, self.project.file)
+        """Return the config keys of the files and of ``set``, and not of an ESC environment."""
+        files = [self.stack_file, self.project.file]
+        if self.config_file:
+            files.append(self.config_file)
         parsed_keys: set[str] = set()
         for file in files:
             parsed_keys.update(as_mapping(read_settings(file).get("config")))

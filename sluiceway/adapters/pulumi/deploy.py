@@ -1,6 +1,6 @@
-"""Deploys a stack with ``pulumi up``, held to the saved plan, and reports what was done."""
+"""Deploys a stack with ``pulumi up``, or retires it with ``destroy``, and reports what was done."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
@@ -12,10 +12,15 @@ from sluiceway.adapters.input_files import FILES_CHANGED
 from sluiceway.adapters.private_files import PLAN_CHANGED, file_sha256
 from sluiceway.adapters.pulumi import commands, saved_plan
 from sluiceway.adapters.pulumi.changes import NEW_OBJECT_OPS, READ_ONLY_OPS, group_steps
-from sluiceway.adapters.pulumi.errors import explain_failure, relay_diagnostics
+from sluiceway.adapters.pulumi.errors import explain_failure, relay_diagnostics, run_or_fail
 from sluiceway.adapters.pulumi.output.events import EventStream, Step
 from sluiceway.adapters.pulumi.output.secrets import Secrets
-from sluiceway.adapters.pulumi.output.state import State, pending_create_advice
+from sluiceway.adapters.pulumi.output.state import (
+    State,
+    digest_resources,
+    parse_resources,
+    pending_create_advice,
+)
 from sluiceway.adapters.pulumi.preview import PreviewPlan
 from sluiceway.model.order import sort_by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
@@ -30,14 +35,14 @@ _STATE_CHANGED = Reason(
     detail="set-changed",
 )
 _KILLED_NOTE = (
-    "pulumi up did not end cleanly: the stack may stay locked, and the state may lack the last "
+    "pulumi {} did not end cleanly: the stack may stay locked, and the state may lack the last "
     "steps. Unlock it with `pulumi cancel {}`; the next preview names interrupted creates"
 )
 _NOT_REPLACED_NOTE = (
     "{}: needed no replacement after all. Everything else was deployed, although Pulumi's "
     "history shows this deploy as failed"
 )
-_UNREADABLE_NOTE = "some of what pulumi up printed could not be read, so more may have been done"
+_UNREADABLE_NOTE = "some of what Pulumi printed could not be read, so more may have been done"
 
 
 class _Progress(NamedTuple):
@@ -61,34 +66,41 @@ def deploy(workplace: Workplace, plan: PreviewPlan) -> Deployed:
         saved_plan.check_plan_is_usable(plan.planned_changes)
     _check_nothing_changed(workplace, plan)
 
-    stream = EventStream("stdout of pulumi up")
-    on_line = partial(_log_progress, workplace, stream)
-    command = commands.up(
-        workplace, plan.file, plan.context.config_file, on_line, refresh=plan.refreshed
-    )
+    stream = EventStream("stdout of pulumi")
+    command = _build_command(workplace, plan, partial(_log_progress, workplace, stream))
     try:
         outcome = workplace.runner.run(command)
     except BaseException:
         # After a second signal no row is reported, so the log is the only place for this advice.
-        workplace.relay(_KILLED_NOTE.format(workplace.stack.name))
+        workplace.relay(_KILLED_NOTE.format(command.argv[1], workplace.stack.name))
         raise
 
     relay_diagnostics(workplace, stream, Secrets((*stream.begun, *stream.finished)))
     return _read_result(workplace, plan, command, outcome, stream)
 
 
+def _build_command(
+    workplace: Workplace, plan: PreviewPlan, on_line: Callable[[str], None]
+) -> Command:
+    config_file = plan.context.config_file
+    if not plan.is_destroy:
+        return commands.up(workplace, plan.file, config_file, on_line, refresh=plan.refreshed)
+    has_hooks = plan.context.state.has_delete_hooks
+    return commands.destroy(workplace, config_file, on_line, run_program=has_hooks)
+
+
 def _check_nothing_changed(workplace: Workplace, plan: PreviewPlan) -> None:
     """Check the state and the files again, since the user may have taken long to approve."""
-    command = commands.export(workplace)
-    outcome = workplace.runner.run(command)
-    if not succeeded(outcome):
-        raise StepFailed(explain_failure(workplace, command, outcome))
-    state = State.parse(outcome.stdout)
+    export = run_or_fail(workplace, commands.export(workplace))
+    state = State.parse(export)
 
     if state.pending_creates:
         raise StepFailed(Failure(_pending_create_reason(workplace, state), refused=True))
     # The plan identifies a resource only by its URN, and would delete another object of that name.
     if state.objects != plan.context.state.objects:
+        raise StepFailed(Failure(_STATE_CHANGED, moved=True))
+    # A destroy follows all of the state, such as retainOnDelete and a final snapshot's settings.
+    if plan.is_destroy and digest_resources(parse_resources(export)) != plan.destroyed_state_digest:
         raise StepFailed(Failure(_STATE_CHANGED, moved=True))
     if plan.file and file_sha256(plan.file) != plan.file_digest:
         raise StepFailed(Failure(PLAN_CHANGED, moved=True))
@@ -152,7 +164,7 @@ def _read_result(
     has_changed_anything = bool(done or notes)
     was_killed = outcome.exit_code is not None and outcome.exit_code < 0
     if was_killed:
-        notes.append(_KILLED_NOTE.format(workplace.stack.name))
+        notes.append(_KILLED_NOTE.format(command.argv[1], workplace.stack.name))
 
     moved = failure.moved and not has_changed_anything
     raise StepFailed(Failure(reason, notes=tuple(notes), done=done, moved=moved))
@@ -184,6 +196,11 @@ def _describe_done(completed_steps: Sequence[Step], plan: PreviewPlan) -> tuple[
                 verbs[urn] = "applied"
         elif delete_step := steps_by_op.get("delete") or steps_by_op.get("delete-replaced"):
             verbs[urn] = _removal_verb(delete_step)
+
+    if plan.is_destroy:
+        # It also removes Pulumi's own resources, which the row leaves out.
+        addresses = verbs.keys() & {change.address for change in plan.changes}
+        verbs = {address: verbs[address] for address in addresses}
     return tuple(f"{verbs[address]} {address}" for address in sort_by_code_unit(verbs))
 
 

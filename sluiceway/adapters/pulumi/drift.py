@@ -1,25 +1,29 @@
-"""Checks a stack for drift with ``pulumi refresh --preview-only``, which writes nothing.
+"""Checks a stack for drift, by a refresh that writes nothing.
 
 A repair can do more than undo the drift, such as replace an object. So if there is drift, the
 repair is previewed too, and that preview takes the place of the first one.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.errors import UnknownStep, UnreadableOutput
-from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.changed_keys import add_changed_keys, find_changed_properties
 from sluiceway.adapters.pulumi.changes import make_change
-from sluiceway.adapters.pulumi.output.events import Step, is_provider
+from sluiceway.adapters.pulumi.edits import pair_list_items
+from sluiceway.adapters.pulumi.facts import build_facts
+from sluiceway.adapters.pulumi.output.events import Step
+from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
 from sluiceway.adapters.pulumi.output.secrets import Secrets
 from sluiceway.adapters.pulumi.preview import (
     PreviewPlan,
     StackPreview,
     build_preview,
     make_plan,
-    read_events,
 )
+from sluiceway.adapters.pulumi.refresh import Refresh, run_refresh
+from sluiceway.adapters.pulumi.seal.random_names import RandomNames
+from sluiceway.adapters.pulumi.sides import SideBuilder
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.results import CannotCheck, DriftFound
 
@@ -37,45 +41,48 @@ def check_drift(workplace: Workplace, preview: StackPreview) -> DriftFound | Can
     if preview.details.context.project.refreshes_always:
         return CannotCheck(_REFRESHES_ALWAYS_NOTE)
 
-    steps, secrets = _refresh(workplace, preview.details)
-    drift = _find_drift(steps, secrets)
-    if not drift:
+    refresh = run_refresh(workplace, preview.details)
+    if not refresh.drifted_steps:
         return DriftFound()
 
+    drift = [_describe_drift(step, refresh.secrets) for step in refresh.drifted_steps.values()]
     repair_preview = _preview_repair(workplace, preview, drift)
-    notes = (_ALL_GONE_NOTE,) if _are_all_gone(steps) else ()
-    return DriftFound(drift, notes=notes, preview=repair_preview)
+    repair_plan = repair_preview.details
+    if workplace.wants_values:
+        drift = list(_add_sides(drift, refresh, repair_plan))
+    if workplace.wants_facts:
+        facts = build_facts(repair_plan, overwritten=refresh.drifted_steps)
+        repair_preview = replace(repair_preview, facts=facts)
+
+    notes = (_ALL_GONE_NOTE,) if refresh.are_all_gone else ()
+    return DriftFound(tuple(drift), notes=notes, preview=repair_preview)
 
 
-def _refresh(workplace: Workplace, plan: PreviewPlan) -> tuple[list[Step], Secrets]:
-    """Read the objects that the stack manages, and return the last step of each."""
-    command = commands.refresh(workplace, plan.context.config_file)
-    outcome = workplace.runner.run(command)
-    # A refresh doesn't run the program, which may mark a value that the state has in clear text.
-    stream, secrets = read_events(
-        workplace, command, outcome, plan.context.config, plan.secrets.steps_with_secrets
-    )
-    steps_by_key = {step.key: step for step in stream.finished if not step.old.get("external")}
-    return list(steps_by_key.values()), secrets
+def _describe_drift(step: Step, secrets: Secrets) -> Change:
+    if step.op == "delete":
+        return make_change(step.urn, "delete")
+    keys = find_changed_properties(step, secrets)
+    change = add_changed_keys(make_change(step.urn, "update"), keys)
+    return pair_list_items(change, step, keys, secrets)
 
 
-def _find_drift(steps: Sequence[Step], secrets: Secrets) -> tuple[Change, ...]:
-    drift: dict[str, Change] = {}
-    for step in steps:
-        if step.op == "refresh":
-            raise UnreadableOutput(step.urn, "what the refresh found")
-        if step.op not in ("same", "read", "update", "delete"):
-            raise UnknownStep(step.urn, (step.op,))
-        # An old object that waits to be deleted is on the row already, whatever happened to it.
-        if step.old.get("delete") or step.urn in drift:
-            continue
-
-        if step.op == "delete":
-            drift[step.urn] = make_change(step.urn, "delete")
-        elif step.op == "update":
-            keys = find_changed_properties(step, secrets)
-            drift[step.urn] = add_changed_keys(make_change(step.urn, "update"), keys)
-    return tuple(drift.values())
+def _add_sides(drift: Sequence[Change], refresh: Refresh, repair: PreviewPlan) -> Iterator[Change]:
+    """Add what each object is now, and what the repair makes of it."""
+    options = ResourceOptions(repair.context.state.options, None, ())
+    builder = SideBuilder(refresh.secrets, options, RandomNames())
+    repair_steps = {planned.step.urn: planned.step for planned in repair.planned_changes}
+    repair_changes = {change.address: change for change in repair.changes}
+    for change in drift:
+        step = refresh.drifted_steps[change.address]
+        if change.op == "delete":
+            recreated = repair_changes.get(change.address)
+            sides = recreated.sides if recreated else ()
+        else:
+            repair_step = repair_steps.get(change.address)
+            repaired = repair_step.new if repair_step else step.old
+            keys = find_changed_properties(step, refresh.secrets)
+            sides = tuple(builder.for_properties(step, keys, before=step.new, after=repaired))
+        yield replace(change, sides=sides)
 
 
 def _preview_repair(
@@ -100,8 +107,3 @@ def _preview_repair(
     changes = sort_changes(list(changes_by_address.values()))
     keep = preview.plan is not None
     return build_preview(workplace, repair_plan, changes, sealed_values, keep=keep)
-
-
-def _are_all_gone(steps: Sequence[Step]) -> bool:
-    ops = [step.op for step in steps if not step.is_component and not is_provider(step.urn)]
-    return len(ops) > 1 and set(ops) == {"delete"}

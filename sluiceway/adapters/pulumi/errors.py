@@ -11,14 +11,14 @@ from pathlib import Path
 from typing import NamedTuple
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.errors import UnreadableOutput
+from sluiceway.adapters.errors import StepFailed, UnreadableOutput
 from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason, succeeded
-from sluiceway.adapters.json_trees import as_mapping
+from sluiceway.adapters.json_trees import Tree, as_mapping
 from sluiceway.adapters.known_errors import ErrorTables
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.output.events import Diagnostic, EventStream
 from sluiceway.adapters.pulumi.output.secrets import Secrets
-from sluiceway.adapters.pulumi.output.state import parse_state_secrets
+from sluiceway.adapters.pulumi.output.state import parse_resources, parse_state_secrets
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
 
@@ -43,6 +43,24 @@ class _ErrorText(NamedTuple):
 
     text: str
     urn: str = ""
+
+
+def run_or_fail(workplace: Workplace, command: Command) -> bytes:
+    """Run a command that prints no events, and return its stdout."""
+    outcome = workplace.runner.run(command)
+    if not succeeded(outcome):
+        raise StepFailed(explain_failure(workplace, command, outcome))
+    return outcome.stdout
+
+
+def fetch_resources(workplace: Workplace, export_command: Command) -> list[Tree]:
+    """Return the resources of a state. A stack that the backend doesn't have yet has none."""
+    try:
+        return parse_resources(run_or_fail(workplace, export_command))
+    except StepFailed as error:
+        if error.reason.detail == "stack-missing":
+            return []
+        raise
 
 
 def mask_state_secrets(workplace: Workplace, secrets: Secrets) -> list[str] | None:

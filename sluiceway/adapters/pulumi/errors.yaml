@@ -45,6 +45,12 @@ errors:
     what: The stack {stack} needs a passphrase for its secrets
     next: Set PULUMI_CONFIG_PASSPHRASE, for the job or in the stack's envFile.
 
+  - id: config-in-cloud
+    pattern: "stderr: <anything>not supported for remote stack config"
+    kind: preparation-failed
+    what: Pulumi Cloud keeps the config of the stack {stack}, so `set` can't add to it
+    next: Keep the config in the stack file, or set these values in the stack's ESC environment.
+
   - id: lock-held
     pattern: >-
       stderr: <anything>the stack is currently locked by [^\n]*\n[^\n]{0,2000}?: created by

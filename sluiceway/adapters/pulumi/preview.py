@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Self
+from typing import Any, Self
 
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.errors import StepFailed
@@ -23,6 +23,7 @@ from sluiceway.adapters.pulumi.changes import (
     plan_changes,
 )
 from sluiceway.adapters.pulumi.context import StackContext
+from sluiceway.adapters.pulumi.edits import classify_unknown_keys, pair_list_items
 from sluiceway.adapters.pulumi.errors import MESSAGES_WITHHELD, explain_failure, relay_diagnostics
 from sluiceway.adapters.pulumi.output.events import (
     PROVIDER_TYPE_PREFIX,
@@ -36,10 +37,13 @@ from sluiceway.adapters.pulumi.output.printout import Printout
 from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
 from sluiceway.adapters.pulumi.output.secrets import Secrets
 from sluiceway.adapters.pulumi.output.state import Config, State
+from sluiceway.adapters.pulumi.outputs import list_changed_outputs
 from sluiceway.adapters.pulumi.project.project_file import Project, read_project
 from sluiceway.adapters.pulumi.project.stack_file import copy_if_keyless, find_sops_files
 from sluiceway.adapters.pulumi.seal.approval import Coverage, Sealer
 from sluiceway.adapters.pulumi.seal.random_names import find_random_names
+from sluiceway.adapters.pulumi.settings import write_config_file
+from sluiceway.adapters.pulumi.sides import SideBuilder, collect_inputs
 from sluiceway.model.changes import Change, Diff, sort_changes
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
@@ -64,7 +68,7 @@ class PreviewPlan:
 
     context: StackContext = field(repr=False)
     file: Path | None
-    """None if the stack has ``exactPlan: false``."""
+    """None if the stack has ``exactPlan: false``, and for a destroy."""
     file_digest: str = field(repr=False)
     refreshed: bool
     planned_changes: tuple[PlannedChange, ...] = field(repr=False)
@@ -72,6 +76,14 @@ class PreviewPlan:
     coverage: Coverage = field(repr=False)
     secrets: Secrets = field(repr=False)
     has_options: bool
+    changed_outputs: tuple[str, ...]
+    inputs: tuple[Any, ...] = field(default=(), repr=False)
+    destroyed_state_digest: str = field(default="", repr=False)
+    """Set for a destroy, which has no plan file and is held to the state instead."""
+
+    @property
+    def is_destroy(self) -> bool:
+        return bool(self.destroyed_state_digest)
 
     def remove_file(self) -> None:
         if self.file:
@@ -110,7 +122,7 @@ class _PreviewRequest:
             cleanup.callback(path.unlink, missing_ok=True)
 
 
-def preview(workplace: Workplace, *, keep: bool) -> Preview:
+def preview(workplace: Workplace, *, keep: bool) -> StackPreview:
     """Return what a deploy would change. With ``keep``, the plan file stays for that deploy."""
     plan = make_plan(workplace, workplace.private / "plan")
     return build_preview(workplace, plan, plan.changes, plan.coverage.sealed_values, keep=keep)
@@ -161,7 +173,7 @@ def build_preview(
     addresses = {change.address for change in changes}
     shown = [planned for planned in plan.planned_changes if planned.change.address in addresses]
     notes = [*state.describe_pending_steps(workplace.stack.name or ""), *describe_remarks(shown)]
-    if plan.file is None and plan.changes:
+    if plan.file is None and plan.changes and not plan.is_destroy:
         notes.append(NOT_EXACT_NOTE)
     if not plan.has_options:
         notes.append(OPTIONS_MISSING_NOTE)
@@ -176,6 +188,8 @@ def build_preview(
         shape=tuple(f"{change.op} {change.address}" for change in plan.changes),
         seals=Seals(None, _NO_SEAL_KEY) if lacks_key else Seals.keyed(seal_key, sealed_values),
         footprint=state.footprint,
+        inputs=plan.inputs,
+        changed_outputs=plan.changed_outputs,
         details=plan,
     )
 
@@ -226,23 +240,36 @@ def read_events(
     return stream, secrets
 
 
+def read_usable_project(workplace: Workplace) -> Project:
+    """Read the project. Raise ``StepFailed`` if Pulumi would take ciphertext for a value."""
+    project = read_project(workplace.directory) or Project(workplace.directory / "Pulumi.yaml")
+    if reason := next(find_sops_files(workplace.stack, workplace.root, project), None):
+        raise StepFailed(reason)
+    return project
+
+
+def make_config_file(workplace: Workplace, project: Project) -> Path | None:
+    """Return a private copy of the stack file, if Pulumi must not use the original."""
+    if workplace.settings:
+        return write_config_file(workplace, project)
+    return copy_if_keyless(workplace, project)
+
+
 def _run_first_preview(
     workplace: Workplace, request: _PreviewRequest
 ) -> tuple[StackContext, Outcome]:
     """Run a preview concurrently with the commands that read the stack's context."""
     runner = workplace.runner
-    project = read_project(workplace.directory) or Project(workplace.directory / "Pulumi.yaml")
-    if reason := next(find_sops_files(workplace.stack, workplace.root, project), None):
-        raise StepFailed(reason)
+    project = read_usable_project(workplace)
 
     version_process = None
     if _VERSION_CHECKED not in workplace.shared:
         version_process = runner.start(commands.version(workplace.root))
-    config_file = copy_if_keyless(workplace, project)
+    config_file = make_config_file(workplace, project)
     preview_command = request.command(workplace, config_file)
     config_command = commands.config(workplace, config_file)
     export_command = commands.export(workplace)
-    # The preview writes a key into a private copy, so it must not run while `config` reads that.
+    # The preview may write a key into a private copy, so it waits until `config` has read that.
     preview_process = None if config_file else runner.start(preview_command)
     config_process = runner.start(config_command)
     export_process = runner.start(export_command)
@@ -310,12 +337,22 @@ def _read_plan(
         saved_plan.relax_plan(plan_file, root, values, context.project)
     file_digest = file_sha256(plan_file) if plan_file else ""
 
-    changes = [
-        add_shown_values(
-            planned.change, planned.step, secrets, workplace.shows, random_names.occur_in
-        )
-        for planned in planned_changes
-    ]
+    side_builder = SideBuilder(secrets, options, random_names)
+    changes = []
+    for planned in planned_changes:
+        change, step, keys = planned.change, planned.step, planned.keys
+        change = add_shown_values(change, step, secrets, workplace.shows, random_names.occur_in)
+        change = pair_list_items(classify_unknown_keys(change, step, keys), step, keys, secrets)
+        if workplace.wants_values:
+            change = replace(change, sides=side_builder.for_change(planned))
+        changes.append(change)
+
+    # If no object changes, an output that the preview doesn't know stays as it is.
+    secret_outputs = hidden_changes.secret_outputs
+    changed_outputs = list_changed_outputs(root, values, secret_outputs) if changes else ()
+    inputs = (
+        collect_inputs(context.config, planned_changes, values) if workplace.wants_values else ()
+    )
     sealer = Sealer(workplace, context, values, options, random_names)
     is_open_ended = plan_file is None or not request.with_options
     return PreviewPlan(
@@ -328,6 +365,8 @@ def _read_plan(
         coverage=sealer.cover(planned_changes, stream, is_open_ended=is_open_ended),
         secrets=secrets,
         has_options=request.with_options,
+        changed_outputs=changed_outputs,
+        inputs=inputs,
     )
 
 

@@ -20,6 +20,8 @@ RULES = RecordingRules(
         Fixed("since", r"\(pid \d+\) at (\S+)", text="00:00:00Z"),
         Fixed("time", r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z"),
         Fixed("ciphertext", r'"ciphertext": "(v1:[^"]+)"'),
+        # `set` encrypts its secrets anew. Those in a scenario's own stack files stay as they are.
+        Fixed("secure", r'\bsecure"?: "?(v1:[\w+/=:]+)'),
         Numbered("id", r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b"),
     ],
     order=[

@@ -26,6 +26,8 @@ def show_diff(workplace: Workplace) -> ToolDiff:
     if state_secrets is None:
         raise StepFailed(_SECRETS_UNREADABLE)
     workplace.conceal(list(plan.secrets.find_diff_fragments(state_secrets)))
+    steps = (planned.step for planned in plan.planned_changes)
+    workplace.conceal(list(plan.secrets.find_secret_keys(steps)))
 
     command = commands.diff(workplace, plan.context.config_file)
     outcome = workplace.runner.run(command)

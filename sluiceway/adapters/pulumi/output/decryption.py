@@ -11,8 +11,13 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import Tree, as_string, get_child, load_object
 from sluiceway.adapters.private_files import create_plan_file
 from sluiceway.adapters.pulumi import commands
-from sluiceway.adapters.pulumi.output.properties import is_secret, load_value, walk_leaves
-from sluiceway.adapters.pulumi.output.state import parse_stack_outputs
+from sluiceway.adapters.pulumi.output.properties import (
+    find_secret_paths,
+    is_secret,
+    load_value,
+    walk_leaves,
+)
+from sluiceway.adapters.pulumi.output.state import find_stack_outputs, parse_resources
 from sluiceway.adapters.pulumi.project.stack_file import read_encryption_settings
 from sluiceway.processes import Outcome
 
@@ -50,10 +55,19 @@ def fetch_stack_outputs(workplace: Workplace, stack_name: str) -> Tree | None:
     if not succeeded(outcome):
         return None
     try:
-        outputs: Tree = _reveal(parse_stack_outputs(outcome.stdout), {})
+        resources = parse_resources(outcome.stdout)
+        stored = find_stack_outputs(resources)
+        outputs: Tree = _reveal(stored, {})
     except UnreadableOutput:
         return None
-    return outputs
+    # With a wrong passphrase, Pulumi 3.229 succeeds and prints null for every secret.
+    is_undecrypted = find_secret_paths(stored) and _are_all_secrets_null(resources)
+    return None if is_undecrypted else outputs
+
+
+def _are_all_secrets_null(resources: list[Tree]) -> bool:
+    secrets = (node for _, node in walk_leaves(resources) if is_secret(node))
+    return all(secret.get("plaintext") == "null" for secret in secrets)
 
 
 def _run_config(workplace: Workplace, stack_file: Path, secrets: Mapping[str, Tree]) -> Outcome:

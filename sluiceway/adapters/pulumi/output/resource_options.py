@@ -22,9 +22,9 @@ from sluiceway.adapters.pulumi.output.properties import has_secret_or_unknown
 from sluiceway.model.changes import EditOp
 
 TRIGGER = "replacementTrigger"
+DEPENDS_ON = "dependsOn"
 
 _DOCUMENT = "the JSON document of pulumi preview"
-_DEPENDS_ON = "dependsOn"
 # The options that are unordered lists, each with its field in the state.
 _UNORDERED_OPTIONS = {
     "additionalSecretOutputs": "additionalSecretOutputs",
@@ -98,7 +98,7 @@ class ResourceOptions:
         new = self.declared(step)
         for name in sorted(old.keys() | new.keys()):
             # New inputs bring new dependencies, and the row already shows the inputs.
-            if name == _DEPENDS_ON and step.op != "same":
+            if name == DEPENDS_ON and step.op != "same":
                 continue
             if canonical_string(old.get(name)) == canonical_string(new.get(name)):
                 continue
@@ -127,12 +127,12 @@ class ResourceOptions:
         """Follow renamed resources in stored options, and drop dependencies on deleted ones."""
         dependencies = {
             (property_name, self._new_urn(urn))
-            for property_name, urn in options.get(_DEPENDS_ON, ())
+            for property_name, urn in options.get(DEPENDS_ON, ())
             if urn not in self._deleted_urns
         }
         replace_with = map(self._new_urn, options.get("replaceWith", ()))
         references = {
-            _DEPENDS_ON: sorted(dependencies),
+            DEPENDS_ON: sorted(dependencies),
             "deletedWith": self._new_urn(options.get("deletedWith")),
             "replaceWith": sorted(replace_with, key=canonical_string),
         }
@@ -151,7 +151,7 @@ def read_options(resource: Any) -> Tree:
         name: sorted(as_list(resource.get(state_field)), key=canonical_string)
         for name, state_field in _UNORDERED_OPTIONS.items()
     }
-    options[_DEPENDS_ON] = _read_dependencies(resource)
+    options[DEPENDS_ON] = _read_dependencies(resource)
     options["customTimeouts"] = resource.get("customTimeouts")
     options["deletedWith"] = resource.get("deletedWith")
     options["hooks"] = _drop_empty(as_mapping(resource.get("resourceHooks")))

@@ -8,18 +8,19 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from itertools import cycle
+from itertools import cycle, product
 from typing import Any, NamedTuple
 
 import yaml
 
 from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.json_trees import MAX_DEPTH, load_object
+from sluiceway.adapters.json_trees import MAX_DEPTH, as_mapping, load_object
 from sluiceway.adapters.pulumi.output.events import Step
 from sluiceway.adapters.pulumi.output.properties import (
     find_secret_paths,
     has_secret_or_unknown,
     plain_strings,
+    walk_leaves,
 )
 from sluiceway.job_log.masking import Masker
 from sluiceway.model.paths import Path, Segment
@@ -42,6 +43,10 @@ class SafePath(NamedTuple):
     text: str
     value_path: Path | None
     """Where the value is, or None if it is secret or was not found."""
+    known_path: Path
+    """As much of the path as exists and may be shown. It has at least the property's name."""
+    hidden_keys: tuple[str, ...] = ()
+    """The keys that were cut off."""
 
 
 class Secrets:
@@ -85,6 +90,16 @@ class Secrets:
         """Whether any property is marked as secret."""
         return bool(self._paths_above_secrets)
 
+    def find_paths(self, urn: str) -> set[Path]:
+        """Return the paths that are marked as secret in any state of a resource."""
+        return self._secret_paths_by_urn.get(urn, set())
+
+    def is_above_secret(self, urn: str, path: Path) -> bool:
+        return (urn, path) in self._paths_above_secrets
+
+    def contains_secret(self, text: str) -> bool:
+        return self._masker.contains_secret(text)
+
     def must_hide(self, value: Any) -> bool:
         if has_secret_or_unknown(value):
             return True
@@ -97,27 +112,42 @@ class Secrets:
         can't be followed while there is a mark further down, because not every provider quotes the
         dots in a key.
         """
-        secret_paths = self._secret_paths_by_urn.get(urn, set())
+        secret_paths = self.find_paths(urn)
         nodes = self._trees_by_urn.get(urn, [])
         text = ""
         path: Path = ()
+        known_path: Path = ()
         is_missing = False
-        for part, segment in _split_path(provider_path):
+        parts = _split_path(provider_path)
+        for part, segment in parts:
             candidates = (get_at_path(node, (segment,)) for node in nodes)
             children = [child for child in candidates if child is not MISSING]
-            may_enter_secret = not children and (urn, path) in self._paths_above_secrets
+            may_enter_secret = not children and self.is_above_secret(urn, path)
             if path and (
                 path in secret_paths
                 or may_enter_secret
                 or self._masker.contains_secret(str(segment))
             ):
-                return SafePath(text, None)
+                hidden_keys = (key for _, key in parts[len(path) :] if isinstance(key, str))
+                return SafePath(text, None, known_path, tuple(hidden_keys))
 
             text += part
             path = (*path, segment)
             nodes = children
             is_missing = is_missing or not children
-        return SafePath(text, None if is_missing or path in secret_paths else path)
+            known_path = known_path if is_missing and known_path else path
+        return SafePath(text, None if is_missing or path in secret_paths else path, known_path)
+
+    def find_secret_keys(self, steps: Iterable[Step]) -> Iterator[str]:
+        """Yield the keys of secret maps, which Pulumi's diff prints next to their hidden values."""
+        for step in steps:
+            for provider_path in as_mapping(step.metadata.get("detailedDiff")):
+                yield from self.make_safe_path(step.urn, provider_path).hidden_keys
+
+        for urn, secret_paths in self._secret_paths_by_urn.items():
+            for path, tree in product(secret_paths, self._trees_by_urn[urn]):
+                for leaf_path, _ in walk_leaves(get_at_path(tree, path)):
+                    yield from (key for key in leaf_path if isinstance(key, str))
 
     def find_diff_fragments(self, state_secrets: Iterable[str]) -> Iterator[str]:
         """Yield the pieces in which Pulumi's diff prints strings that contain an unmarked secret.

@@ -1,7 +1,7 @@
 """Parses the stack's state from ``pulumi stack export``, and its config from ``pulumi config``."""
 
 import hashlib
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from sluiceway.adapters.errors import UnreadableOutput
@@ -10,6 +10,7 @@ from sluiceway.adapters.json_trees import (
     as_list,
     as_mapping,
     as_string,
+    canonical_string,
     get_child,
     load_object,
 )
@@ -45,12 +46,14 @@ class State:
     """The URNs of resources whose create began and did not finish."""
     other_pending_steps: tuple[str, ...]
     options: Mapping[ObjectKey, Tree] = field(repr=False)
+    is_deployed: bool
 
     @classmethod
     def parse(cls, stdout: bytes) -> "State":
         deployment = _parse_deployment(stdout)
+        resources = _list_resources(deployment)
         options = {}
-        for resource in as_list(deployment.get("resources")):
+        for resource in resources:
             urn = as_string(get_child(resource, "urn"))
             object_id = as_string(get_child(resource, "id"))
             options[ObjectKey(urn, object_id)] = read_options(resource)
@@ -70,12 +73,18 @@ class State:
             pending_creates=sorted_unique(pending_creates),
             other_pending_steps=sorted_unique(other_pending_steps),
             options=options,
+            is_deployed=is_deployed(resources),
         )
 
     @property
     def has_secret_trigger(self) -> bool:
         """Whether any resource's replacement trigger contains a secret."""
         return any(find_secret_paths(options.get(TRIGGER)) for options in self.options.values())
+
+    @property
+    def has_delete_hooks(self) -> bool:
+        hooks = (options.get("hooks", ()) for options in self.options.values())
+        return any(kind.endswith("Delete") for kinds in hooks for kind in kinds)
 
     @property
     def footprint(self) -> Footprint:
@@ -134,9 +143,25 @@ def pending_create_advice(stack_name: str) -> str:
     )
 
 
-def parse_stack_outputs(stdout: bytes) -> Tree:
-    """Return the stack's outputs from an export."""
-    for resource in as_list(_parse_deployment(stdout).get("resources")):
+def parse_resources(stdout: bytes) -> list[Tree]:
+    """Return the resources in an export."""
+    return _list_resources(_parse_deployment(stdout))
+
+
+def is_deployed(resources: Sequence[Tree]) -> bool:
+    """Check for outputs or a resource. Even a deploy that fails at once leaves Pulumi's own."""
+    urns = (as_string(resource.get("urn")) for resource in resources)
+    has_resource = any(resource_type(urn) != ROOT_TYPE and not is_provider(urn) for urn in urns)
+    return has_resource or bool(find_stack_outputs(resources))
+
+
+def digest_resources(resources: Sequence[Tree]) -> str:
+    """Return a digest that tells two states apart. It is unkeyed, so it must stay in memory."""
+    return hashlib.sha256(canonical_string(resources).encode()).hexdigest()
+
+
+def find_stack_outputs(resources: Sequence[Tree]) -> Tree:
+    for resource in resources:
         urn = as_string(get_child(resource, "urn"))
         if resource_type(urn) == ROOT_TYPE and not get_child(resource, "parent"):
             return as_mapping(get_child(resource, "outputs"))
@@ -154,6 +179,10 @@ def parse_state_secrets(stdout: bytes) -> Iterator[str]:
                 wrapped = load_object(f'{{"":{plaintext}}}', _EXPORT_OUTPUT)
                 pending.append(wrapped)
                 yield from plain_strings(wrapped)
+
+
+def _list_resources(deployment: Tree) -> list[Tree]:
+    return [as_mapping(resource) for resource in as_list(deployment.get("resources"))]
 
 
 def _parse_deployment(stdout: bytes) -> Tree:

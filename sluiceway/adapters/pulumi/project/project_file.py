@@ -6,7 +6,8 @@ Files are located as Pulumi does it (``workspace/paths.go`` in its SDK), without
 import json
 import os
 import posixpath
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -126,24 +127,38 @@ def is_file(path: Path) -> bool:
     return os.path.isfile(path)  # noqa: PTH113
 
 
-def _parse_file(file: Path) -> dict[str, Any]:
+def read_nodes(file: Path) -> yaml.Node | None:
+    """Return the first document of a file with its scalars as written. Raise ``InvalidFile``."""
+    data = _read_within_limit(file)
+    if file.suffix == ".json" and data.strip():
+        # YAML lacks some of JSON's escapes.
+        data = json.dumps(_parse_json(data, int), ensure_ascii=False).encode(errors="replace")
+    with _explain_yaml_errors(data):
+        _check_depth(data)
+        return next(yaml.compose_all(data, yaml.CSafeLoader), None)
+
+
+def _read_within_limit(file: Path) -> bytes:
     try:
-        data = read_file(file, MAX_FILE_BYTES)
+        return read_file(file, MAX_FILE_BYTES)
     except FileTooLarge:
         problem = f"is larger than {MAX_FILE_BYTES >> 20} MiB, and is not read: split it"
         raise InvalidFile(problem) from None
     except OSError as error:
         raise InvalidFile(f"can't be read ({error.strerror}): check its permissions") from None
 
-    document = _parse_json(data) if file.suffix == ".json" else _parse_yaml(data)
+
+def _parse_file(file: Path) -> dict[str, Any]:
+    data = _read_within_limit(file)
+    document = _parse_json(data, str) if file.suffix == ".json" else _parse_yaml(data)
     if not isinstance(document, dict):
         raise InvalidFile("expected a mapping with a `name`")
     return document
 
 
-def _parse_json(data: bytes) -> Any:
+def _parse_json(data: bytes, parse_int: Callable[[str], Any]) -> Any:
     try:
-        return json.loads(data, parse_int=str)
+        return json.loads(data, parse_int=parse_int)
     except json.JSONDecodeError as error:
         raise InvalidFile("is not valid JSON: fix it", error.lineno) from None
     except (ValueError, RecursionError):
@@ -152,16 +167,22 @@ def _parse_json(data: bytes) -> Any:
 
 def _parse_yaml(data: bytes) -> Any:
     """Return the first document, which is all that Pulumi reads."""
-    try:
+    with _explain_yaml_errors(data):
         _check_depth(data)
         document = next(yaml.load_all(data, yaml.CBaseLoader), None)
-    except yaml.YAMLError as error:
-        cause = explain_yaml_error(data.decode("utf-8", "replace"), error)
-        raise InvalidFile(f"is not YAML: {cause.message}", cause.line) from None
 
     if isinstance(document, dict):
         _apply_merge_key(document)
     return document
+
+
+@contextmanager
+def _explain_yaml_errors(data: bytes) -> Iterator[None]:
+    try:
+        yield
+    except yaml.YAMLError as error:
+        cause = explain_yaml_error(data.decode("utf-8", "replace"), error)
+        raise InvalidFile(f"is not YAML: {cause.message}", cause.line) from None
 
 
 def _check_depth(data: bytes) -> None:

@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.encrypted_files import find_encrypted_files
+from sluiceway.adapters.decryption import is_encrypted
+from sluiceway.adapters.encrypted_files import display_path
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.json_trees import as_string, load_object
@@ -27,10 +28,23 @@ def read_encryption_settings(stack_file: Path) -> dict[str, str]:
     return {name: value for name, value in values.items() if value}
 
 
+def has_key(stack_file: Path) -> bool:
+    return not read_encryption_settings(stack_file).keys().isdisjoint(_KEY_SETTINGS)
+
+
 def find_sops_files(stack: Stack, root: Path, project: Project | None) -> Iterator[Reason]:
-    """Return a reason for the project file and for the stack file if SOPS encrypted them."""
+    """Yield a reason for the project file and for the stack file if SOPS encrypted them."""
     files = [project.file, project.stack_file(stack.name or "")] if project else []
-    return find_encrypted_files(files, root)
+    for file in files:
+        if is_encrypted(file, root):
+            name = display_path(file, root)
+            yield Reason(
+                "preparation-failed",
+                f"{name} is encrypted with SOPS, which Pulumi can't read",
+                "Keep its secrets with `pulumi config set --secret`, or move them to an encrypted "
+                "envFile and pass them with `set`.",
+                names={"file": name},
+            )
 
 
 def copy_if_keyless(workplace: Workplace, project: Project) -> Path | None:
@@ -41,15 +55,14 @@ def copy_if_keyless(workplace: Workplace, project: Project) -> Path | None:
     kept in the cloud.
     """
     original = project.stack_file(workplace.stack.name or "")
-    has_key = not read_encryption_settings(original).keys().isdisjoint(_KEY_SETTINGS)
-    if has_key or not _is_self_managed(workplace, project):
+    if has_key(original) or not is_self_managed(workplace, project):
         return None
     copy = create_plan_file(workplace.private, f"stack{original.suffix}")
     copy.write_bytes(read_bytes_or_empty(original))
     return copy
 
 
-def _is_self_managed(workplace: Workplace, project: Project) -> bool:
+def is_self_managed(workplace: Workplace, project: Project) -> bool:
     cache_key = ("pulumi's backend is self-managed", project.setting("backend", "url"))
     if cache_key not in workplace.shared:
         url = _fetch_backend_url(workplace)

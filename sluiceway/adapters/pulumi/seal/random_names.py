@@ -23,11 +23,11 @@ class RandomNames:
     def __init__(self, words: Iterable[str] = ()) -> None:
         self._words = frozenset(words)
 
-    def remove_from(self, value: str) -> str:
-        """Replace each random word with ``*``. Names also occur inside addresses and policies."""
+    def remove_from(self, value: str, mark: str = "*") -> str:
+        """Replace each random word with a mark. Names also occur inside addresses and policies."""
         if not self._words:
             return value
-        return _WORD.sub(lambda word: "*" if word[0] in self._words else word[0], value)
+        return _WORD.sub(lambda word: mark if word[0] in self._words else word[0], value)
 
     def occur_in(self, value: object) -> bool:
         return isinstance(value, str) and self.remove_from(value) != value

@@ -118,7 +118,7 @@ class FileCollector:
 
     def add_project(self, config_values: Iterable[str]) -> None:
         """Add the whole project, and everything that its code or config names."""
-        self._yaml_programs.update(_list_yaml_programs(self._project))
+        self._yaml_programs.update(list_yaml_programs(self._project))
         directories = {self._project_directory, self._program_directory, *self._plugin_paths}
         for directory in sorted(directories):
             self._add_directory(directory, with_untracked=False)
@@ -347,14 +347,14 @@ class FileCollector:
 def parse_yaml_programs(project: Project) -> list[object]:
     """Return the sections of the YAML files that make up the program."""
     sections = []
-    for file in set(_list_yaml_programs(project)):
+    for file in set(list_yaml_programs(project)):
         for key, section in read_settings(file).items():
             if key.lower() in _PROGRAM_KEYS:
                 sections.append(section)
     return sections
 
 
-def _list_yaml_programs(project: Project) -> list[Path]:
+def list_yaml_programs(project: Project) -> list[Path]:
     """Return the project file, and the other files that Pulumi may read a YAML program from."""
     names = ("Main.json", "Main.yaml", "Pulumi.yaml") if project.runtime == "yaml" else ()
     candidates = (project.file, *(project.program_directory / name for name in names))
