@@ -2,10 +2,12 @@
 
 import pytest
 
+from sluiceway.dashboard.body import Deployment, build_body, draw_deploying_row, replace_rows
 from sluiceway.dashboard.deployments.by_rule import FAILED_BEFORE, LATER_COMMIT, NOT_PUSHED
 from sluiceway.model.facts import Facts
 from sluiceway.model.sealing import Seals
 from tests.dashboard.attacker import Forger
+from tests.dashboard.body.boards import SETTINGS
 from tests.dashboard.github.standin import TOKEN, Died, Person
 from tests.dashboard.world import World
 
@@ -45,6 +47,7 @@ def test_a_push_deploys_what_a_rule_allows_in_order_and_leaves_the_rest(world: W
     assert world.dashboard.comments == []
 
 
+@pytest.mark.slow
 def test_separate_jobs_deploy_two_levels(world: World) -> None:
     world.push("net", "web")
     with world.workflow("push"):
@@ -57,6 +60,7 @@ def test_separate_jobs_deploy_two_levels(world: World) -> None:
     assert deployed(world) == ["net", "web"]
 
 
+@pytest.mark.slow
 def test_other_rows_say_why_they_need_their_box(world: World, ada: Person) -> None:
     world.cluster.stacks["net"].gone = True
     world.push("net", "web")
@@ -69,6 +73,7 @@ def test_other_rows_say_why_they_need_their_box(world: World, ada: Person) -> No
     assert (world.after_edit().code, deployed(world)) == (0, ["net", "web"])
 
 
+@pytest.mark.slow
 def test_only_a_push_that_touches_the_stack_deploys_it(world: World) -> None:
     world.push("net")
     world.job("schedule")
@@ -78,6 +83,7 @@ def test_only_a_push_that_touches_the_stack_deploys_it(world: World) -> None:
     assert deployed(world) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", ["scanned by another run", "its run was dropped", "a later push of another stack"])
 def test_other_runs_do_not_lose_a_push(world: World, case: str) -> None:
     world.push("net")
@@ -92,6 +98,7 @@ def test_other_runs_do_not_lose_a_push(world: World, case: str) -> None:
     assert deployed(world) == ["net"]
 
 
+@pytest.mark.slow
 def test_a_push_deploys_although_a_later_commit_was_scanned_first(world: World) -> None:
     world.push("net")
     waiting_run = world.server.state.start_run("push")
@@ -102,6 +109,7 @@ def test_a_push_deploys_although_a_later_commit_was_scanned_first(world: World) 
     assert (deployed(world), world.board.root.scan_sha, world.states["db"]) == (["net"], later, "pending")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("moment", ["before the scan", "before the deploy"])
 def test_a_later_commit_leaves_the_stack_to_its_own_run(world: World, moment: str) -> None:
     world.push("net")
@@ -118,6 +126,7 @@ def test_a_later_commit_leaves_the_stack_to_its_own_run(world: World, moment: st
     assert (world.job("push").code, deployed(world)) == (0, ["net"])
 
 
+@pytest.mark.slow
 def test_nothing_goes_out_if_github_cannot_compare(world: World) -> None:
     world.push("net")
     world.server.state.diffs_fail = 422
@@ -134,6 +143,7 @@ def test_a_rerun_deploys_nothing(world: World) -> None:
     assert (deployed(world), world.records("net")) == ([], [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ending", ["fails", "dies"])
 def test_a_hash_whose_deploy_failed_needs_a_tick(world: World, ending: str) -> None:
     def die(_stack: str) -> None:
@@ -158,6 +168,7 @@ def test_a_hash_whose_deploy_failed_needs_a_tick(world: World, ending: str) -> N
     assert world.states["net"] == "in-sync"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("keys", ["deploys: false", "dashboard: {readOnly: true}", "hold: a freeze"])
 def test_a_freeze_stops_a_record_that_is_open(world: World, keys: str) -> None:
     world.push("net")
@@ -180,6 +191,7 @@ def test_the_deploys_own_preview_decides(world: World) -> None:
     assert (deployed(world), "by hand" in world.row("net").text()) == ([], True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ref", ["refs/heads/topic", "refs/heads/main"])
 def test_a_branch_cannot_give_itself_a_rule(world: World, ref: str) -> None:
     world.push("db")
@@ -190,6 +202,7 @@ def test_a_branch_cannot_give_itself_a_rule(world: World, ref: str) -> None:
     assert (deployed(world), world.records("db")) == ([], [])
 
 
+@pytest.mark.slow
 def test_a_rule_that_only_the_checkout_has_deploys_nothing(world: World) -> None:
     sha = world.push("db")
     world.configs[sha] = world.configs[world.push_branch("topic", db=RULE)]
@@ -197,6 +210,7 @@ def test_a_rule_that_only_the_checkout_has_deploys_nothing(world: World) -> None
     assert (deployed(world), "default branch" in world.row("db").text()) == ([], True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("stack", "event"), [("db", "push"), ("net", "push"), ("net", "issues")])
 @pytest.mark.parametrize("is_started", [False, True])
 def test_a_forged_record_deploys_nothing(
@@ -212,6 +226,42 @@ def test_a_forged_record_deploys_nothing(
     assert (deployed(world), world.records(stack)) == ([], ["error"])
 
 
+def test_settle_starts_no_record_by_rule_even_in_a_tickers_name(world: World, forger: Forger, ada: Person) -> None:
+    forger.waiting_record("net", "db", rule=True, ticker=ada.login)
+    with world.workflow("push"):
+        assert run_job(world, "settle") == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("case", "refusal"),
+    [
+        ("not a push", "can't be traced to a push"),
+        ("failed before", FAILED_BEFORE),
+        ("only the checkout has the rule", "does not have this `autoDeploy`"),
+    ],
+)
+def test_a_record_with_a_forged_history_deploys_nothing(world: World, forger: Forger, case: str, refusal: str) -> None:
+    event = "issues" if case == "not a push" else "push"
+    stack = "db" if case == "only the checkout has the rule" else "net"
+    sha = world.push(stack)
+    world.job("schedule")
+    row = world.row(stack)
+    if case == "failed before":
+        forger.record(stack, "failure", hash=row.hash)
+    if stack == "db":
+        world.configs[sha] = world.configs[world.push_branch("topic", db=RULE)]
+
+    with world.workflow(event) as run:
+        forger.mark(world.dashboard, stack, run)
+        record = forger.rule_record(stack, row.hash, run, is_started=True)
+        deploying = draw_deploying_row(stack, Deployment(record.id, run.at, "", str(run.id), by_rule=True), SETTINGS)
+        forger.write(world.dashboard, build_body(replace_rows(world.board, deploying), SETTINGS))
+        outcome = world.command("apply", event, deployment=record.id)
+    assert (outcome.code, deployed(world), refusal in outcome.log) == (1, [], True), outcome.log
+
+
+@pytest.mark.slow
 def test_a_forged_mark_deploys_nothing_that_the_rule_does_not_allow(world: World, forger: Forger) -> None:
     world.cluster.stacks["net"].gone = True
     world.push("db", "net")
@@ -224,6 +274,7 @@ def test_a_forged_mark_deploys_nothing_that_the_rule_does_not_allow(world: World
     assert (deployed(world), world.records("db"), world.records("net")) == ([], [], ["error"])
 
 
+@pytest.mark.slow
 def test_rules_cost_a_scan_no_request(world: World) -> None:
     def count_requests(keys: str) -> int:
         world.declare(**({"db": keys, "net": RULE} if keys else {}))

@@ -10,6 +10,7 @@ from tests.dashboard.world import Live, World
 BLOCKERS = [("hold: incident 412", "incident 412"), ("protect: [ConfigMap]", "ConfigMap/shop/old-0")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("keys", "detail"), BLOCKERS)
 @pytest.mark.parametrize("redact", [False, True])
 def test_a_blocked_row_has_no_box_and_says_why(world: World, keys: str, detail: str, redact: bool) -> None:
@@ -23,6 +24,7 @@ def test_a_blocked_row_has_no_box_and_says_why(world: World, keys: str, detail: 
     assert world.previewed_for("db/all.yaml") == {"db"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("keys", "_detail"), BLOCKERS)
 @pytest.mark.parametrize("moment", ["before the record", "after the record"])
 def test_a_tick_from_before_obeys_the_default_branch(
@@ -48,6 +50,7 @@ def test_a_tick_from_before_obeys_the_default_branch(
     assert world.dashboard.comments
 
 
+@pytest.mark.slow
 def test_a_targets_tickers_and_environment_apply(world: World, ada: Person) -> None:
     targets = "targets: {prod: {tickers: admin, environment: production}}"
     boss = world.server.person("boss", "admin")
@@ -82,6 +85,7 @@ def test_stacks_are_destroyed_in_reverse_order_and_their_entries_can_go(world: W
     assert (list(world.states), world.board.undeclared) == (["db"], ())
 
 
+@pytest.mark.slow
 def test_a_destroy_is_refused_if_a_dependent_has_come_back(world: World, ada: Person) -> None:
     world.declare(net="destroy: true", web="destroy: true, dependsOn: [net]")
     world.cluster.stacks["net"] = Live(code=1, gone=True)

@@ -43,6 +43,7 @@ def test_drift_and_failures_are_announced_once_and_again_when_they_return(world:
     assert scan(world) == ["db", "web"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("max_keys", [300, 3])
 def test_less_drift_is_no_news(world: World, monkeypatch: pytest.MonkeyPatch, max_keys: int) -> None:
     monkeypatch.setattr(notifications, "_MAX_DRIFT_KEYS", max_keys)
@@ -52,6 +53,7 @@ def test_less_drift_is_no_news(world: World, monkeypatch: pytest.MonkeyPatch, ma
         assert scan(world) == announced
 
 
+@pytest.mark.slow
 def test_a_deploy_that_keeps_failing_is_announced_once(world: World, ada: Person) -> None:
     for fails, comments in ((True, 1), (True, 1), (False, 1), (True, 2)):
         world.cluster.stacks["web"].fails = fails
@@ -63,6 +65,7 @@ def test_a_deploy_that_keeps_failing_is_announced_once(world: World, ada: Person
     assert "The deploy failed." in world.dashboard.comments[-1].body
 
 
+@pytest.mark.slow
 def test_a_deploy_whose_run_died_is_announced_once(world: World, ada: Person) -> None:
     world.push("web")
     world.job("push")
@@ -72,6 +75,7 @@ def test_a_deploy_whose_run_died_is_announced_once(world: World, ada: Person) ->
     assert (scan(world), scan(world)) == (["web"], [])
 
 
+@pytest.mark.slow
 def test_without_the_key_nothing_is_announced_or_stored(world: World) -> None:
     world.cluster.stacks["web"].drift = 1
     assert scan(world) == ["web"]

@@ -53,6 +53,7 @@ def test_a_reader_waits_for_its_source_and_is_scanned_after_its_deploy(system: W
         assert [system.states["db"], system.states["web"]] == states
 
 
+@pytest.mark.slow
 def test_a_reader_waits_although_its_source_is_in_another_shard(system: World, tmp_path: Path) -> None:
     system.push("db")
     files = [tmp_path / f"rows-{number}.json" for number in (1, 2, 3)]
@@ -63,6 +64,7 @@ def test_a_reader_waits_although_its_source_is_in_another_shard(system: World, t
     assert "Waits for the output `host`" in system.row("web").text()
 
 
+@pytest.mark.slow
 def test_a_reader_follows_its_source_by_rule(system: World) -> None:
     system.declare(db=RULE, web=f"{READS}, {RULE}")
     system.push("db")
@@ -70,6 +72,7 @@ def test_a_reader_follows_its_source_by_rule(system: World) -> None:
     assert [deploy.stack for deploy in system.cluster.deploys] == ["db", "web"]
 
 
+@pytest.mark.slow
 def test_a_job_that_cannot_preview_the_reader_asks_for_a_scan(system: World, ada: Person) -> None:
     system.push("db")
     system.job("push")
@@ -82,6 +85,7 @@ def test_a_job_that_cannot_preview_the_reader_asks_for_a_scan(system: World, ada
     assert system.row("web").unseen
 
 
+@pytest.mark.slow
 def test_a_reader_is_scanned_although_the_job_of_its_source_died(system: World, ada: Person) -> None:
     def die() -> None:
         raise Died
@@ -96,6 +100,7 @@ def test_a_reader_is_scanned_although_the_job_of_its_source_died(system: World, 
     assert (system.after_edit().code, system.states["web"]) == (0, "pending")
 
 
+@pytest.mark.slow
 def test_parallel_deploys_overlap_and_keep_their_order(world: World, ada: Person) -> None:
     world.declare(web="dependsOn: [db, net]")
     world.first_scan("db", "net", "web")

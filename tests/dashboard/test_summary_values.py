@@ -27,6 +27,7 @@ def summary(world: World, tmp_path: Path) -> Path:
     return tmp_path / "summary.md"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("setting", "visibility", "is_shown"),
     [
@@ -66,6 +67,7 @@ def test_values_are_in_the_summary_and_nowhere_else(world: World, ada: Person, s
     assert VALUE not in repr([outcomes, texts, rows_file.read_text()])
 
 
+@pytest.mark.slow
 def test_a_pending_row_links_the_code_since_its_last_deploy(world: World, ada: Person) -> None:
     world.first_scan("web")
     assert "/compare/" not in world.dashboard.body

@@ -175,6 +175,7 @@ def test_pull_request_into_another_branch_deploys_nothing_and_misspelt_tool_is_r
     assert (outcome.code, found.rows, repo.previewed()) == (0, (), set())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("visibility", ["private", "public"])
 def test_values_go_only_into_the_summary_of_a_private_repository(repo, tmp_path, visibility):
     repo.server.state.visibility = visibility
@@ -190,6 +191,7 @@ def test_values_go_only_into_the_summary_of_a_private_repository(repo, tmp_path,
     assert VALUE not in repr([outcome, [file.read_text() for file in tmp_path.glob("*.json")]])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("skip", [[], ["db"]])
 def test_a_reader_whose_source_is_out_of_reach_is_not_previewed(repo, skip):
     repo.declare(web="set: {host: {stack: db, output: host}}")
