@@ -69,7 +69,7 @@ def verify_replay(scenario: Scenario, take: FinishedTake) -> ReplayResult:
     try:
         # A take shows no values, because a shortened value could contain half of an id, which no
         # placeholder would replace. The replay that is compared with it must not show them either.
-        replayed = replay(replace(scenario, show_values=()), take.recording)
+        replayed = replay(replace(scenario, show_values=(), values=False), take.recording)
     except RecordingError as error:
         raise RecordingError(f"{problem}.\n{_REPLAY_ADVICE}\n{error}") from None
     except Exception as error:
