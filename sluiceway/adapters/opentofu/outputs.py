@@ -9,12 +9,17 @@ from typing import Any
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed, UnreadableOutput
 from sluiceway.adapters.json_trees import as_mapping, get_child
-from sluiceway.adapters.opentofu.code.backends import get_backend_type, get_workspace
+from sluiceway.adapters.opentofu.code.backends import get_workspace
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.commands import Commands
 from sluiceway.adapters.opentofu.errors import require_success
 from sluiceway.adapters.opentofu.init.initialise import WORKSPACE_DIRECTORY, initialise
+from sluiceway.adapters.opentofu.init.workspaces import (
+    MissingWorkspace,
+    has_remote_workspace,
+    is_listed,
+)
 from sluiceway.adapters.opentofu.tools import TOOLS, extract_json
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -50,8 +55,12 @@ def _read_state(workplace: Workplace, code: Configuration) -> dict[str, Any] | N
     settings = _resolve_settings_for_init(workplace, code)
     if settings is None:
         return None
-    with _leave_no_workspace(workplace), initialise(replace(workplace, settings=settings)) as stack:
-        return _pull_state(stack.commands) if _has_workspace(stack.commands) else {}
+    workplace = replace(workplace, settings=settings)
+    try:
+        with _leave_no_workspace(workplace), initialise(workplace, may_create=False) as stack:
+            return _pull_state(stack.commands) if _has_workspace(stack.commands) else {}
+    except MissingWorkspace:
+        return {}
 
 
 def _resolve_settings_for_init(
@@ -115,16 +124,13 @@ def _leave_no_workspace(workplace: Workplace) -> Iterator[None]:
 
 def _has_workspace(commands: Commands) -> bool:
     """Ask a remote backend first, because reading the state of a workspace would create it."""
-    workplace = commands.workplace
-    workspace = get_workspace(workplace.stack, workplace.environment)
-    if workspace == "default" or get_backend_type(commands.root_module) == "local":
+    if not has_remote_workspace(commands):
         return True
 
     command = commands.workspace_list()
-    outcome = workplace.runner.run(command)
+    outcome = commands.workplace.runner.run(command)
     require_success(command, outcome)
-    lines = outcome.stdout.decode("utf-8", "replace").splitlines()
-    return f"* {workspace}" in lines or f"  {workspace}" in lines
+    return is_listed(commands, outcome)
 
 
 def _pull_state(commands: Commands) -> dict[str, Any]:

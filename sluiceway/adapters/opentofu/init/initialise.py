@@ -27,6 +27,7 @@ from sluiceway.adapters.opentofu.init.lock_file import LockFile, read_locked_pro
 from sluiceway.adapters.opentofu.init.modules import keep_fetched_modules, reuse_fetched_modules
 from sluiceway.adapters.opentofu.init.private_files import write_private_files
 from sluiceway.adapters.opentofu.init.providers import SharedProviders
+from sluiceway.adapters.opentofu.init.workspaces import has_remote_workspace, require_workspace
 from sluiceway.adapters.opentofu.job_log.writer import LogWriter
 from sluiceway.adapters.opentofu.tools import LOCK_FILE
 from sluiceway.model.reasons import Reason
@@ -78,8 +79,11 @@ class InitialisedStack:
 
 
 @contextmanager
-def initialise(workplace: Workplace) -> Iterator[InitialisedStack]:
-    """Yield the initialised stack. On exit, restore its lock file if ``init`` edited it."""
+def initialise(workplace: Workplace, *, may_create: bool = True) -> Iterator[InitialisedStack]:
+    """Yield the initialised stack. On exit, restore its lock file if ``init`` edited it.
+
+    Without ``may_create``, raise ``MissingWorkspace`` if ``init`` might create the workspace.
+    """
     _check_stack(workplace)
 
     with write_private_files(workplace) as private_files:
@@ -95,7 +99,7 @@ def initialise(workplace: Workplace) -> Iterator[InitialisedStack]:
         stack = InitialisedStack(workplace, commands, log)
         lock_file = LockFile(workplace.directory, commands.module_job_directory)
         with lock_file.use():
-            _init_once(commands, lock_file)
+            _init_once(commands, lock_file, may_create=may_create)
             yield replace(stack, notes=tuple(_collect_notes(stack)))
 
 
@@ -136,7 +140,7 @@ def _get_note_file(commands: Commands) -> Path:
     return commands.module_job_directory / "note"
 
 
-def _init_once(commands: Commands, lock_file: LockFile) -> None:
+def _init_once(commands: Commands, lock_file: LockFile, *, may_create: bool) -> None:
     marker = commands.init_directory / "initialised"
     if marker.exists():
         return
@@ -146,11 +150,11 @@ def _init_once(commands: Commands, lock_file: LockFile) -> None:
             return
         commands.init_directory.mkdir(parents=True, exist_ok=True)
         with lock_file.track_edits():
-            _init(commands)
+            _init(commands, may_create=may_create)
         marker.touch()
 
 
-def _init(commands: Commands) -> None:
+def _init(commands: Commands, *, may_create: bool) -> None:
     """Run ``init``, and save a note if the lock file didn't pin every provider."""
     providers = SharedProviders(commands)
     had_lock_file = (commands.workplace.directory / LOCK_FILE).exists()
@@ -158,7 +162,7 @@ def _init(commands: Commands) -> None:
 
     _preconfigure_local_backend(commands)
     reuse_fetched_modules(commands)
-    outcomes = _run_with_linked_providers(commands, providers)
+    outcomes = _run_with_linked_providers(commands, providers, may_create=may_create)
     require_success(commands.init(), outcomes[-1])
     providers.share_installed()
     keep_fetched_modules(commands)
@@ -177,10 +181,14 @@ def _init(commands: Commands) -> None:
         _get_note_file(commands).write_text(note, "utf-8")
 
 
-def _run_with_linked_providers(commands: Commands, providers: SharedProviders) -> list[Outcome]:
+def _run_with_linked_providers(
+    commands: Commands, providers: SharedProviders, *, may_create: bool
+) -> list[Outcome]:
     """Run ``init`` with links to existing providers. Retry if it rejects one of the checkout's."""
     providers.link_from_job()
     linked_from_checkout = providers.link_from_checkout()
+    if not may_create and has_remote_workspace(commands):
+        require_workspace(commands, providers.choose_plugin_cache())
     outcomes = _run_in_workspace(commands, providers)
 
     unwrapped_stderr = " ".join(outcomes[-1].stderr.split())
