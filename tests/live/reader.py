@@ -14,7 +14,7 @@ SECONDS = 180.0
 """How long one command of a page may take. Most take one or two; a namespace with pods takes its time to go."""
 
 _HASH = re.compile(r"\b[0-9a-f]{16}\b")
-_SHOWN_HASH = re.compile(r"^(?:  Hash: |\S+=)([0-9a-f]{16})$", re.MULTILINE)
+_SHOWN_HASH = re.compile(r"^(?:  Hash: |\S+=|To deploy exactly this: `.* )([0-9a-f]{16})`?$", re.MULTILINE)
 _PROGRESS = re.compile(
     r"^\S+: (?:started|still running .*|[a-z -]+ after \d+\.\d s(?: \(\d+ of \d+ done\))?)\n", re.MULTILINE
 )
