@@ -3,7 +3,8 @@
     python benchmarks/startup.py [--rounds 15] [--stacks 300]
 
 ``check`` reads that many stacks. Aim: each in no more than a bare typer program takes for its ``--help``, ``--version``
-in half of that. Bytecode is kept for both sides, as for installed packages.
+in half of that. Bytecode is kept for both sides, as for installed packages. Then ``check`` reads one entry that
+expands to that many stacks, and to ten times as many. Aim: a ratio of at most 12.
 """
 
 import argparse
@@ -44,6 +45,41 @@ def main() -> None:
             ours = run(f"sluiceway {words}", "-m", "sluiceway", words)
             compare(words, ours, typer, asked.rounds)
         compare("--version", run("sluiceway --version", "-m", "sluiceway", "--version"), nothing, asked.rounds)
+
+        check = [sys.executable, "-m", "sluiceway", "check"]
+        for layout in ("directories", "targets"):
+            small, large = (
+                Run(
+                    f"{count} stacks",
+                    [sys.executable, "-m", "sluiceway", "check"],
+                    environment,
+                    root / f"{layout}{count}",
+                )
+                for count in (asked.stacks, 10 * asked.stacks)
+            )
+            _write_expanded(small.cwd, asked.stacks, layout)
+            _write_expanded(large.cwd, 10 * asked.stacks, layout)
+            compare(f"check of one entry with many {layout}", large, small, asked.rounds)
+
+
+def _write_expanded(root: Path, stacks: int, layout: str) -> None:
+    """Write charts on three targets, or one root module on as many targets as there are stacks."""
+    entry: dict[str, object]
+    if layout == "directories":
+        target_count = 3
+        files = {f"charts/c{number}/Chart.yaml": "name: c\nversion: 1.0.0\n" for number in range(stacks // 3)}
+        options = {"context": "${context}", "release": "${dir}", "namespace": "shop", "chart": "./"}
+        entry = {"path": "charts/*", "tool": "helm", "options": options}
+    else:
+        target_count = stacks
+        files = {"infra/main.tf": 'terraform {\n  backend "local" {}\n}\n'}
+        entry = {"path": "infra", "tool": "opentofu", "options": {"workspace": "${target}"}}
+
+    targets = {f"t{number}": {"vars": {"context": f"c{number}"}} for number in range(target_count)}
+    files["sluiceway.yaml"] = json.dumps({"targets": targets, "stacks": [{**entry, "targets": list(targets)}]})
+    for name, content in files.items():
+        (root / name).parent.mkdir(parents=True, exist_ok=True)
+        (root / name).write_text(content)
 
 
 def _write(root: Path, stacks: int) -> None:

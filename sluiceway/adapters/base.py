@@ -217,6 +217,7 @@ class Proposal:
     """What the user should check, one item per line."""
     name: str = ""
     depends_on: tuple[str, ...] = ()
+    """The ids or the paths of other proposals."""
     explained: tuple[str, ...] = ()
     """Comments that explain the options. Each is written once for all stacks."""
     applications: frozenset[str] = frozenset()
@@ -231,6 +232,12 @@ class Proposal:
     A notice on a proposal that is left out also shows that the repo uses the tool. If there is no
     stack at all, the workflow is then set up for that tool.
     """
+    settings: Mapping[str, Any] = field(default_factory=dict, repr=False)
+    """The entry's ``set``."""
+    environment: str = ""
+    """The target that it belongs to, with which ``name`` ends."""
+    is_declared: bool = False
+    """Whether a file of the repo declares the stack. It may then share its path with others."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,26 +5,19 @@ No tool is started.
 
 import os
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from functools import cache
 from pathlib import Path
 
-from sluiceway.adapters.base import FileProblem, Warns
-from sluiceway.adapters.encrypted_files import as_check_problems
-from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.arguments import Arguments, Exit, Format, UsageProblem
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import ConfigProblems, Project, annotate_problems, open_project
-from sluiceway.config.file_checks import parse_key_path
-from sluiceway.config.reading import read_config
+from sluiceway.commands.stack_checks import check_stacks
 from sluiceway.git_checkout import default_branch, find_checkout_top
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.sops import encrypted_file_reason
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_count
-from sluiceway.processes.env_files import EnvFileProblem, read_env_file
 from sluiceway.reports.lines import make_line
 from sluiceway.reports.text import problem_lines
 from sluiceway.workflows import Stacks, WorkflowReport, check_workflows
@@ -41,7 +34,7 @@ def run(args: Arguments, output: Output) -> int:
         errors += error.problems
 
     if project:
-        stack_errors, stack_warnings = _check_stacks(args, project)
+        stack_errors, stack_warnings = check_stacks(project, args.environ)
         errors += stack_errors
         warnings += [*project.warnings, *project.remarks, *stack_warnings]
 
@@ -61,51 +54,6 @@ def run(args: Arguments, output: Output) -> int:
         lines.append(make_line(_describe_success(project)))
     output.report(args.format, lines, lambda report_format: _render(report_format, errors, stacks))
     return Exit.USAGE if errors else Exit.DONE
-
-
-def _check_stacks(args: Arguments, project: Project) -> tuple[list[Problem], list[Problem]]:
-    """Run the checks that other commands skip, and return the errors and the warnings."""
-    entry_indexes = {entry.stack.id: entry.index for entry in project.config.entries}
-    # The file is read again only if a finding needs its line number.
-    reread_config = cache(lambda: read_config(project.root))
-
-    errors: list[Problem] = []
-    warnings: list[Problem] = []
-    for stack in project.stacks:
-        if stack.origin == "unasked":
-            continue
-        for finding in _check_stack(stack, project.root, args.environ):
-            if stack.id in entry_indexes:
-                key = ("stacks", entry_indexes[stack.id], *parse_key_path(finding.key))
-                destination = errors if finding.fails_preview else warnings
-                destination += reread_config().locate([(key, finding.problem)])
-            elif finding.fails_preview:
-                # A stack without an entry gets no warnings.
-                errors.append(Problem(stack.path, 0, "", finding.problem))
-
-    errors.sort(key=lambda error: (error.file, error.line))
-    return errors, warnings
-
-
-def _check_stack(stack: Stack, root: Path, environ: Mapping[str, str]) -> list[FileProblem]:
-    if not stack.env_file:
-        return _ask_adapter(stack, root, environ)
-    env_file = read_env_file(root / stack.env_file)
-    if not isinstance(env_file, EnvFileProblem):
-        return _ask_adapter(stack, root, {**environ, **env_file})
-
-    # The env file can't be read here. Drop the warnings, because it may set what they ask for.
-    findings = []
-    if env_file.is_encrypted:
-        problems = as_check_problems([encrypted_file_reason(stack.env_file)])
-        findings += [replace(problem, key="envFile") for problem in problems]
-    findings += [finding for finding in _ask_adapter(stack, root, environ) if finding.fails_preview]
-    return findings
-
-
-def _ask_adapter(stack: Stack, root: Path, environment: Mapping[str, str]) -> list[FileProblem]:
-    adapter: object = find_adapter(stack.tool)
-    return adapter.warnings(stack, root, environment) if isinstance(adapter, Warns) else []
 
 
 def _check_workflows(args: Arguments, project: Project | None) -> WorkflowReport:
@@ -130,17 +78,19 @@ def _prefix_files(problems: Sequence[Problem], prefix: Path) -> tuple[Problem, .
 
 
 def _list_workflow_needs(project: Project) -> Stacks:
-    """Return the tools and GitHub environments that a workflow has to provide."""
+    """Return the tools, GitHub environments and variables that a workflow has to provide."""
     tools = []
     environments = []
+    variables = []
     for stack in project.stacks:
         # A found stack needs no tool, because it is skipped if its tool is missing.
         if stack.origin == "entry":
             tools.append(stack.tool)
+        variables += [setting.env for setting in stack.settings if setting.env]
         entry = project.config.entry(stack.id)
         if entry and entry.environment:
             environments.append(entry.environment)
-    return Stacks(sorted_unique(tools), sorted_unique(environments))
+    return Stacks(sorted_unique(tools), sorted_unique(environments), sorted_unique(variables))
 
 
 def _find_default_branch(args: Arguments, top: Path) -> str | None:

@@ -14,6 +14,7 @@ from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import AwaitedOutput, Row, count_changes
 from sluiceway.model.stacks import Problem, Stack
+from sluiceway.reports.stack_listing import describe_stack
 from sluiceway.reports.view import RowView
 
 Document = dict[str, Any]
@@ -187,6 +188,7 @@ def _stack_document(stack: Stack) -> Document:
         tool=stack.tool,
         target=stack.target,
         options=dict(stack.options),
+        **describe_stack(stack),
     )
 
 

@@ -337,6 +337,14 @@ class StackDocument(TypedDict):
     options: Annotated[
         dict[str, Any], Doc("The tool's options that are set, spelled as in sluiceway.yaml.")
     ]
+    dependsOn: NotRequired[Annotated[list[str], Doc("Also the stacks whose outputs it reads.")]]
+    envFiles: NotRequired[Annotated[list[str], Doc("The target's env file, then its own.")]]
+    set: NotRequired[Annotated[dict[str, Any], Doc("As written, with variables replaced.")]]
+    protect: NotRequired[Annotated[list[str], Doc("With the inherited globs.")]]
+    unprotect: NotRequired[Annotated[list[str], Doc("The addresses that are exempt.")]]
+    hold: NotRequired[Annotated[str, Doc("Why it must not be deployed.")]]
+    autoDeploy: NotRequired[Annotated[list[dict[str, Any]], Doc("The rules that apply to it.")]]
+    destroy: NotRequired[Annotated[bool, Doc("True if it is to be destroyed.")]]
 
 
 class StacksDocument(TypedDict):

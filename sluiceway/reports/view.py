@@ -30,6 +30,7 @@ from sluiceway.reports.field_lines import (
     format_value,
     object_remarks,
 )
+from sluiceway.reports.stack_listing import describe_stack
 
 DESTRUCTIVE = ("delete", "replace")
 """The ops that destroy an object. Reports show them first, and highlight them."""
@@ -301,13 +302,22 @@ def format_location(problem: Problem) -> str:
 
 
 def stack_options(stacks: Iterable[Stack]) -> Iterator[tuple[Stack, list[tuple[str, str]]]]:
-    """Yield the stacks in order of id, each with the names and formatted values of its options."""
+    """Yield the stacks in order of id, each with the names and formatted values of its keys."""
     for stack in sort_by_code_unit(stacks, key=lambda stack: stack.id):
         names = sorted_unique(stack.options)
-        yield stack, [(name, _format_option(stack.options[name])) for name in names]
+        facts = [("target", stack.target)] if stack.target else []
+        facts += [(name, _format_option(stack.options[name])) for name in names]
+        for key, value in describe_stack(stack).items():
+            if key == "set":
+                facts += [(f"set {name}", _format_option(item)) for name, item in value.items()]
+            else:
+                facts.append((key, _format_option(value)))
+        yield stack, facts
 
 
 def _format_option(value: object) -> str:
+    if value is None:
+        return "null"
     if isinstance(value, bool):
         return "true" if value else "false"
     if isinstance(value, list | tuple):

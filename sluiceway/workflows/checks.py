@@ -18,6 +18,7 @@ from sluiceway.workflows.pitfalls import RepoContext, Stacks, find_pitfalls
 from sluiceway.workflows.remarks import Level, Remark
 from sluiceway.workflows.steps import Step, Workflow
 from sluiceway.workflows.triggers import check_event_filters, check_pull_request_target
+from sluiceway.workflows.variables import check_set_variables
 
 # Without --action, `init` writes a placeholder as the action's owner. Older versions wrote the
 # second one.
@@ -68,6 +69,7 @@ def check_workflows(
         if file in dashboard_files:
             remarks += _check_dashboard_workflow(file, workflow, get_default_branch)
             remarks += find_pitfalls(workflow, repo)
+            remarks += check_set_variables(workflow, repo.stacks.variables)
         remarks += check_pipeline(workflow, scanned_branch)
         findings[file] = _locate_remarks(workflow, remarks)
 

@@ -37,6 +37,8 @@ class Stacks(NamedTuple):
 
     tools: tuple[str, ...] = ()
     environments: tuple[str, ...] = ()
+    variables: tuple[str, ...] = ()
+    """The variables of the environment that ``set`` reads."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -154,3 +154,33 @@ def test_default_branch_comes_from_the_event_first(program: Program, monkeypatch
     assert program("check").out == "No problems in 2 stacks.\n"
     event.write_text("[" * 100_000)
     assert "excludes the default branch `trunk`" in program("check").out
+
+
+def test_destroy_that_a_living_stack_depends_on_fails_only_check(
+    program: Program, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(type(program.adapter), "preview_destroy", print, raising=False)
+    program.declare("db", more=", destroy: true", extra="  - {path: web, tool: fake, dependsOn: [db]}\n")
+    ended = program("check")
+    assert (ended.code, program("stacks").code) == (2, 0)
+    assert ended.out.startswith("sluiceway.yaml:2: error: stacks[0].destroy: is refused while other stacks depend")
+
+
+def test_stacks_with_one_store_get_a_warning(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
+    def store(_adapter, _stack, _root, environment):
+        return environment.get("STORE", "shared")
+
+    monkeypatch.setattr(type(program.adapter), "store", store, raising=False)
+    (program.root / "own.env").write_text("STORE=own\n")
+    program.declare("own", "db", "web", more=", envFile: own.env")
+    ended = program("check")
+    assert ended.code == 0
+    warning, _summary = ended.out.splitlines()
+    assert warning.startswith("sluiceway.yaml:4: warning: stacks[2]: `web` has the same release, state or inventory")
+
+
+@pytest.mark.parametrize(("metadata", "code"), [("sops_mac=x\n", 0), ("", 2)])
+def test_encrypted_env_file_needs_only_its_metadata(program: Program, metadata: str, code: int) -> None:
+    (program.root / "a.env").write_text("A=ENC[AES256_GCM,data:YQ==,iv:YQ==,tag:YQ==,type:str]\n" + metadata)
+    program.declare("web", more=", envFile: a.env")
+    assert program("check").code == code

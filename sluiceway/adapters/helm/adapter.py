@@ -142,8 +142,15 @@ class HelmAdapter(BuiltInAdapter):
 
     def propose(self, root: Path) -> list[Proposal]:
         from sluiceway.adapters.helm.chart.proposals import propose_releases
+        from sluiceway.adapters.helm.helmfile.files import find_helmfiles
+        from sluiceway.adapters.helm.helmfile.proposals import (
+            find_helmfile_of_chart,
+            propose_from_helmfiles,
+        )
 
-        return propose_releases(root)
+        helmfiles = find_helmfiles(root)
+        charts = propose_releases(root, lambda chart: find_helmfile_of_chart(helmfiles, chart))
+        return [*propose_from_helmfiles(helmfiles), *charts]
 
     def usual_values(self) -> Sequence[str]:
         return COMMON_PATHS

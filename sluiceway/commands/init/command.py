@@ -18,6 +18,7 @@ from sluiceway.commands.init.proposals import (
     list_tools_in_use,
     propose_stacks,
 )
+from sluiceway.commands.init.sops import SOPS_STEPS, needs_sops
 from sluiceway.commands.init.workflow_text import ACTION, BRANCH, job_steps, workflow_text
 from sluiceway.commands.output import Output, write_atomically
 from sluiceway.config.file import CONFIG_NAMES
@@ -81,10 +82,12 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
 
     proposals = propose_stacks(root)
     steps = job_steps(top or root, _group_paths_by_tool(proposals, root_from_top))
+    shared_steps = [SOPS_STEPS] if needs_sops(list_stacks(proposals), root) else []
+    workflow = workflow_text(action, branch or BRANCH, root_from_top, steps, shared_steps)
     _write_all(
         {
-            config_file: config_text(proposals, repository),
-            workflow_file: workflow_text(action, branch or BRANCH, root_from_top, steps),
+            config_file: config_text(proposals, repository, root),
+            workflow_file: workflow,
         }
     )
 
@@ -93,7 +96,9 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
         output.text(f"{line}\n")
 
     output.text("\nFor the dashboard on GitHub:\n")
-    tasks = _list_dashboard_tasks(root, workflow_file, action, branch, steps.values())
+    tasks = _list_dashboard_tasks(
+        root, workflow_file, action, branch, [*steps.values(), *shared_steps]
+    )
     for number, task in enumerate(tasks, 1):
         output.text(f"  {number}. {task}\n")
     return Exit.DONE

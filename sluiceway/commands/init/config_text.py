@@ -3,19 +3,22 @@
 The file is assembled as text, because PyYAML can't write comments.
 """
 
+import json
 import re
 import sys
 import textwrap
 from collections import defaultdict
-from collections.abc import Iterable
-from pathlib import PurePosixPath
+from collections.abc import Iterable, Mapping
+from pathlib import Path, PurePosixPath
 from typing import Any
 
 import yaml
 
-from sluiceway.adapters.base import FindsStacks, Proposal, SuggestsValues
+from sluiceway.adapters.base import FindsStacks, SuggestsValues
+from sluiceway.adapters.capabilities import SuggestsProtection
 from sluiceway.adapters.layout import SAMPLE_REASON
 from sluiceway.adapters.registry import find_adapter
+from sluiceway.commands.init.entries import Entry, build_entries
 from sluiceway.commands.init.proposals import (
     DEFAULT_TOOL,
     Proposals,
@@ -49,6 +52,14 @@ _NO_STACKS_OF_TOOL = """\
 {name}#     tool: {tool}
 stacks: []
 """
+_TARGETS = """\
+# An entry with `targets` is one stack for each. A target can have `vars`, `envFile` and `tickers`.
+targets:
+"""
+_PROTECT = """\
+# No deploy deletes or replaces these, until a stack's `unprotect` names the object.
+protect:
+"""
 _SETTINGS = """\
 # Scans also check for changes made outside the code.
 drift:
@@ -68,7 +79,7 @@ dashboard:
 """
 
 
-def config_text(proposals: Proposals, repository: str) -> str:
+def config_text(proposals: Proposals, repository: str, root: Path) -> str:
     """Return the file's text. ``repository`` is empty if the repo's name is unknown."""
     sections = [
         _HEADER,
@@ -76,6 +87,7 @@ def config_text(proposals: Proposals, repository: str) -> str:
         _stacks_section(proposals),
         _left_out_section(proposals),
         _ignore_section(proposals),
+        _protect_section(proposals, root),
         _SETTINGS,
         _show_values_section(proposals),
     ]
@@ -102,8 +114,10 @@ def _stacks_section(proposals: Proposals) -> str:
         return _format_example(list_tools_in_use(proposals)[0])
 
     explanations = [line for _tool, proposal in stacks for line in proposal.explained]
-    entries = [_format_entry(tool, proposal) for tool, proposal in stacks]
-    return _format_comment(dict.fromkeys(explanations)) + "stacks:\n" + "\n".join(entries)
+    entries = build_entries(stacks)
+    heading = _format_comment(dict.fromkeys(explanations)) + "stacks:\n"
+    items = "\n".join(map(_format_entry, entries.stacks))
+    return _format_targets(entries.variables) + heading + items
 
 
 def _format_example(tool: str) -> str:
@@ -114,17 +128,31 @@ def _format_example(tool: str) -> str:
     return _NO_STACKS_OF_TOOL.format(name=name, tool=make_visible(tool))
 
 
-def _format_entry(tool: str, proposal: Proposal) -> str:
-    keys = {
-        "path": proposal.path,
-        "name": proposal.name,
-        "tool": tool,
-        "dependsOn": list(proposal.depends_on),
-        "options": dict(proposal.options),
-    }
-    entry = {key: value for key, value in keys.items() if value}
-    doubts = [f"{line[:1].upper()}{line[1:]}." for line in proposal.unsure.splitlines()]
-    return textwrap.indent(_format_comment(doubts) + _dump_list([entry]), "  ")
+def _format_entry(entry: Entry) -> str:
+    doubts = [f"{line[:1].upper()}{line[1:]}." for line in entry.doubts]
+    return textwrap.indent(_format_comment(doubts) + _dump([entry.keys]), "  ")
+
+
+def _format_targets(variables: Mapping[str, dict[str, str]]) -> str:
+    if not variables:
+        return ""
+    targets = {name: {"vars": values} if values else {} for name, values in variables.items()}
+    return _TARGETS + textwrap.indent(_dump(targets), "  ") + "\n"
+
+
+def _protect_section(proposals: Proposals, root: Path) -> str:
+    paths_by_tool = defaultdict[str, list[str]](list)
+    for tool, proposal in list_stacks(proposals):
+        paths_by_tool[tool].append(proposal.path)
+
+    globs: list[str] = []
+    for tool, paths in sorted(paths_by_tool.items()):
+        adapter: object = find_adapter(tool)
+        if isinstance(adapter, SuggestsProtection):
+            globs += adapter.usual_protections(root, tuple(dict.fromkeys(paths)))
+    if not globs:
+        return ""
+    return _PROTECT + textwrap.indent(yaml.safe_dump(list(dict.fromkeys(globs))), "  ")
 
 
 def _left_out_section(proposals: Proposals) -> str:
@@ -155,7 +183,7 @@ def _ignore_section(proposals: Proposals) -> str:
     if not globs:
         return ""
     items = [{"glob": glob, "reason": SAMPLE_REASON} for glob in globs]
-    return "ignore:\n" + textwrap.indent(_dump_list(items), "  ")
+    return "ignore:\n" + textwrap.indent(_dump(items), "  ")
 
 
 def _show_values_section(proposals: Proposals) -> str:
@@ -180,10 +208,10 @@ def _format_comment(lines: Iterable[str]) -> str:
     return "".join(f"{wrapper.fill(make_visible(line))}\n" for line in lines)
 
 
-def _dump_list(items: list[dict[str, Any]]) -> str:
-    is_printable = all(str(value).isprintable() for item in items for value in item.values())
+def _dump(data: Any) -> str:
+    is_printable = json.dumps(data, ensure_ascii=False).isprintable()
     return yaml.dump(
-        items,
+        data,
         Dumper=_Dumper,
         sort_keys=False,
         allow_unicode=is_printable,
@@ -194,6 +222,9 @@ def _dump_list(items: list[dict[str, Any]]) -> str:
 
 class _Dumper(yaml.SafeDumper):
     """Also quotes strings like ``09`` and ``1e3``, which are numbers in YAML 1.2 but not in 1.1."""
+
+    def ignore_aliases(self, _data: Any) -> bool:
+        return True
 
 
 _Dumper.add_implicit_resolver(

@@ -12,9 +12,12 @@ from pathlib import Path
 from sluiceway.adapters.base import EmbedsFiles, FindsStacks, Proposal, Proposes
 from sluiceway.adapters.layout import SAMPLE_REASON, find_sample_directory, path_and_parents
 from sluiceway.adapters.registry import find_adapter, known_tools
+from sluiceway.config.file_checks import check_settings
 from sluiceway.config.key_types import repo_path
+from sluiceway.config.model import make_stack_id
 from sluiceway.config.search import Search, SearchResult
 from sluiceway.model.globs import make_glob
+from sluiceway.model.settings import Setting
 from sluiceway.model.stacks import Stack
 
 Proposals = list[tuple[str, Proposal]]
@@ -25,7 +28,7 @@ DEFAULT_TOOL = "kubectl"
 
 
 def propose_stacks(root: Path) -> Proposals:
-    """Return the proposals for a repo, sorted by path. A path has stacks of only one tool."""
+    """Return the proposals for a repo, sorted by path."""
     code_adapters: dict[str, EmbedsFiles] = {}
     manifest_adapters: dict[str, object] = {}
     for tool in known_tools():
@@ -50,12 +53,23 @@ def propose_stacks(root: Path) -> Proposals:
     proposals = _leave_out_project_inputs(proposals, stackless_projects)
     proposals = sorted(proposals, key=lambda pair: pair[1].path)
     proposals = _warn_of_duplicate_applications(proposals)
-    return _drop_missing_dependencies(proposals)
+    return _resolve_dependencies(proposals)
 
 
 def list_stacks(proposals: Proposals) -> Proposals:
     """Return the proposals that are not left out."""
     return [(tool, proposal) for tool, proposal in proposals if not proposal.left_out]
+
+
+def to_stack(tool: str, proposal: Proposal) -> Stack:
+    return Stack(
+        id=_get_id(proposal),
+        path=proposal.path,
+        tool=tool,
+        options=proposal.options,
+        name=proposal.name or None,
+        settings=tuple(Setting(key, literal=value) for key, value in proposal.settings.items()),
+    )
 
 
 def has_pruning_stack(proposals: Proposals) -> bool:
@@ -103,10 +117,13 @@ def _ask_adapters(adapters: Mapping[str, object], root: Path, earlier: Proposals
     for tool, adapter in adapters.items():
         if not isinstance(adapter, Proposes):
             continue
-        used_paths = {proposal.path for _tool, proposal in list_stacks(earlier + proposals)}
+        stacks = list_stacks(earlier + proposals)
+        used_paths = {proposal.path for _tool, proposal in stacks if not proposal.is_declared}
         for proposal in adapter.propose(root):
-            if proposal.path not in used_paths:
+            if proposal.is_declared or proposal.path not in used_paths:
                 reason = proposal.left_out or _find_problem(tool, proposal, root)
+                if reason and proposal.is_declared:
+                    reason = f"{proposal.name}: {reason}"
                 proposals.append((tool, replace(proposal, left_out=reason)))
     return proposals
 
@@ -121,14 +138,8 @@ def _find_problem(tool: str, proposal: Proposal, root: Path) -> str:
     adapter = find_adapter(tool)
     if adapter is None or not (root / proposal.path).is_dir():
         return ""
-    stack = Stack(
-        id=proposal.path,
-        path=proposal.path,
-        tool=tool,
-        options=proposal.options,
-        name=proposal.name or None,
-    )
-    problems = adapter.check_files(stack, root)
+    stack = to_stack(tool, proposal)
+    problems = adapter.check_files(stack, root) or check_settings(stack, root, adapter)
     return problems[0].problem if problems else ""
 
 
@@ -246,14 +257,28 @@ def _warn_of_duplicate_applications(proposals: Proposals) -> Proposals:
     return updated
 
 
-def _drop_missing_dependencies(proposals: Proposals) -> Proposals:
-    """Remove dependencies on stacks that are left out, which ``check`` would reject."""
-    stack_paths = {proposal.path for _tool, proposal in list_stacks(proposals)}
+def _resolve_dependencies(proposals: Proposals) -> Proposals:
+    """Turn paths into ids, and drop the stacks that are left out, which ``check`` would reject."""
+    stacks_by_reference: dict[str, list[Proposal]] = {}
+    for _tool, proposal in list_stacks(proposals):
+        for reference in {proposal.path, _get_id(proposal)}:
+            stacks_by_reference.setdefault(reference, []).append(proposal)
+
     updated = []
     for tool, proposal in proposals:
-        depends_on = sorted(stack_paths.intersection(proposal.depends_on))
-        updated.append((tool, replace(proposal, depends_on=tuple(depends_on))))
+        ids: set[str] = set()
+        for reference in proposal.depends_on:
+            stacks = stacks_by_reference.get(reference, [])
+            same_environment = [
+                other for other in stacks if other.environment == proposal.environment
+            ]
+            ids.update(map(_get_id, same_environment or stacks))
+        updated.append((tool, replace(proposal, depends_on=tuple(sorted(ids)))))
     return updated
+
+
+def _get_id(proposal: Proposal) -> str:
+    return make_stack_id(proposal.path, proposal.name)
 
 
 def _leave_out(proposal: Proposal, reason: str) -> Proposal:

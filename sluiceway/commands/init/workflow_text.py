@@ -51,10 +51,16 @@ def workflow_text(
     branch: str = BRANCH,
     root: str = ".",
     steps: Mapping[str, JobSteps] | None = None,
+    shared_steps: Sequence[JobSteps] = (),
 ) -> str:
-    """Return the workflow for pushes to ``branch`` and the ``sluiceway.yaml`` in ``root``."""
+    """Return the workflow for pushes to ``branch`` and the ``sluiceway.yaml`` in ``root``.
+
+    ``shared_steps`` belong to no tool. Pull requests don't get them, since a branch could read
+    their credentials.
+    """
     steps = steps or job_steps(Path(), {})
-    text = _fill_template("workflow.yml", steps.values()) + _format_pull_request_jobs(steps)
+    text = _fill_template("workflow.yml", [*steps.values(), *shared_steps])
+    text += _format_pull_request_jobs(steps)
     text = text.replace(f"branches: [{BRANCH}]", f"branches: [{_format_branch_filter(branch)}]")
     return _ACTION_STEP.sub(lambda step: _format_action_step(step, action or ACTION, root), text)
 

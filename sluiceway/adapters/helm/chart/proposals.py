@@ -3,7 +3,7 @@
 import os
 import posixpath
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -53,19 +53,21 @@ _OPTION_COMMENTS = (
 _UNUSED_VALUES = (
     "values that no stack above reads: add each to `valuesFiles`, or give it a release of its own"
 )
-_ENCRYPTED_VALUES = (
-    "values encrypted with SOPS: decrypt them before Sluiceway runs, and add them to `valuesFiles`"
-)
+_ENCRYPTED_VALUES = "values encrypted with SOPS that fit no stack above: add each to the `valuesFiles` of its release"
 _MAY_LACK_VALUES = (
     "values that are encrypted with SOPS are left out below, and this release may need them"
 )
+_SECRET_WORDS = frozenset({"secret", "secrets", "enc", "encrypted", "sops"})
 
 _ValuesFiles = dict[str, str]
 """Maps the repo path of a values file to its label: ``prod`` for ``web/values-prod.yaml``."""
 
 
-def propose_releases(root: Path) -> list[Proposal]:
-    """Propose releases for each standalone chart, and list the charts that are left out."""
+def propose_releases(root: Path, find_owner: Callable[[str], str | None]) -> list[Proposal]:
+    """Propose releases for each standalone chart, and list the charts that are left out.
+
+    ``find_owner`` returns the helmfile that has the values of a chart, if there is one.
+    """
     charts_by_path = {path: find_charts(root / path, root) for path in _find_chart_paths(root)}
     samples = {path for path in charts_by_path if find_sample_directory(root, path)}
     dependencies = _find_dependency_paths(charts_by_path, samples)
@@ -77,6 +79,8 @@ def propose_releases(root: Path) -> list[Proposal]:
         chart = charts_by_path[path].get(relative_to_root(root / path, root) or path)
         if chart is None:
             reason = f"its {CHART_FILE} can't be read"
+        elif owner := find_owner(path):
+            reason = f"{owner} has the values of this chart, so it is no stack by itself"
         elif not (reason := _find_reason_to_skip(root, path, dependencies)):
             first_path = first_paths.setdefault((chart.name, guess_environment(path)), path)
             if first_path == path:
@@ -143,19 +147,24 @@ def _propose_with_values(
 
         encrypted = _find_encrypted_values(root, path)
         encrypted_files.update(encrypted)
+        own_encrypted = [
+            file for file in encrypted if real_charts == {path} or path in path_and_parents(file)
+        ]
 
         files_by_environment = _group_by_environment(files, path)
+        files_by_environment = _add_encrypted(files_by_environment, own_encrypted, path)
+        lacks_values = bool(encrypted.difference(*files_by_environment.values()))
         for environment, values_files in files_by_environment.items():
             used_files.update(values_files)
             if len(files_by_environment) > 1:
                 proposal = _propose_release(path, release, environment, values_files)
-                proposal = replace(proposal, name=environment)
+                proposal = replace(proposal, name=environment, environment=environment)
             else:
                 parent_environment = guess_environment(posixpath.dirname(path))
                 proposal = _propose_release(path, release, parent_environment, values_files)
-            yield replace(proposal, unsure=_MAY_LACK_VALUES if encrypted else "")
+            yield replace(proposal, unsure=_MAY_LACK_VALUES if lacks_values else "")
 
-    for file in sorted(encrypted_files):
+    for file in sorted(encrypted_files - used_files):
         yield Proposal(file, {}, left_out=_ENCRYPTED_VALUES)
     for file in sorted(all_files - used_files):
         yield Proposal(file, {}, left_out=_UNUSED_VALUES)
@@ -212,6 +221,27 @@ def _group_by_environment(files: _ValuesFiles, chart: str) -> dict[str, list[str
         if file not in common and guess_environment(os.path.relpath(file, chart)):
             groups.setdefault(label, [*common, file])
     return groups or {"": common}
+
+
+def _add_encrypted(
+    groups: dict[str, list[str]], encrypted: Iterable[str], chart: str
+) -> dict[str, list[str]]:
+    """Append ``secrets.yaml`` to each environment's files, and ``secrets-prod.yaml`` to its own."""
+    files_by_label: dict[str, list[str]] = {}
+    for file in sorted(encrypted):
+        name = re.sub(r"^(?:\.\./)+", "", posixpath.relpath(file, chart))
+        words = _label_values_file(Path(name)).split("-")
+        label = "-".join(word for word in words if word not in _SECRET_WORDS)
+        files_by_label.setdefault("" if is_base(label) else label, []).append(file)
+
+    environments = [label for label in files_by_label if _is_environment(label)]
+    if environments and list(groups) == [""]:
+        groups = dict.fromkeys(environments, groups[""])
+    common = files_by_label.pop("", [])
+    return {
+        environment: [*files, *common, *files_by_label.get(environment, [])]
+        for environment, files in groups.items()
+    }
 
 
 def _is_environment(label: str) -> bool:

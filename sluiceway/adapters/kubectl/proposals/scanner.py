@@ -6,7 +6,6 @@ from codecs import BOM_UTF8
 from dataclasses import replace
 from pathlib import Path
 
-from sluiceway.adapters.encrypted_files import DECRYPT_FIRST
 from sluiceway.adapters.kubectl.manifests.documents import Document, decode_file, split_documents
 from sluiceway.adapters.kubectl.manifests.manifest import Manifest, RefusedManifest
 from sluiceway.adapters.kubectl.manifests.parsing import parse_document
@@ -93,7 +92,10 @@ def _scan_file(file: str, root: Path) -> ObjectSet:
         return replace(empty, left_out=NOT_A_MANIFEST)
 
     if _is_encrypted_manifest(data):
-        return replace(empty, left_out=f"{sops.ENCRYPTED}: {DECRYPT_FIRST}")
+        if not sops.is_encrypted_file(data.decode("utf-8-sig", "replace")):
+            return replace(empty, left_out="has SOPS ciphertext without its metadata")
+        # Even the kind and the name may be encrypted, so the file stands for its objects.
+        return replace(empty, objects=(ObjectId("", "Secret", "", file),))
 
     # Without its NUL bytes, a manifest that was saved as UTF-16 is recognised too.
     searchable = data.replace(b"\0", b"")

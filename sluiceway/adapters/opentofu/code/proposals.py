@@ -8,10 +8,11 @@ writes as a comment next to the stack.
 import os
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path, PurePosixPath
 
 from sluiceway.adapters.base import Proposal
-from sluiceway.adapters.layout import is_base
+from sluiceway.adapters.layout import guess_environment, is_base
 from sluiceway.adapters.opentofu.code.backends import find_partial_backend, get_backend_type
 from sluiceway.adapters.opentofu.code.embedded import find_embedded_paths
 from sluiceway.adapters.opentofu.code.evaluator import UNKNOWN
@@ -36,6 +37,10 @@ _ALL_SUFFIXES = TOOLS["opentofu"].suffixes
 _CLOUD_BACKENDS = ("cloud", "remote")
 # A provider in a lock file that comes from OpenTofu's registry.
 _OPENTOFU_PROVIDER = re.compile(r'provider\s+"\w+\.opentofu\.org/')
+_ENVIRONMENT_VAR_FILE = re.compile(
+    r"(?:[\w-]+/)*?(?:(?P<directory>[\w-]+)/terraform|(?P<stem>[\w-]+))\.tfvars(?:\.json)?",
+    re.ASCII,
+)
 
 # Why a directory is left out.
 _NOT_A_ROOT_MODULE = "OpenTofu or Terraform code with neither a backend nor a lock file"
@@ -53,6 +58,10 @@ _NO_BACKEND_DOUBT = (
 _TERRAGRUNT_DOUBT = (
     "a source in Terragrunt's files could not be evaluated: if Terragrunt calls this module, "
     "remove this stack"
+)
+_WORKSPACE_DOUBT = (
+    "each environment is guessed to have a workspace of its name: compare with `workspace list`, "
+    "because a stack in a new workspace would create everything again"
 )
 _VAR_FILES_EXPLANATION = (
     "varFiles: each environment needs a stack of its own, with a name, and its own workspace or "
@@ -144,13 +153,20 @@ class _Repo:
             doubts += _find_backend_doubts(path, module, settings_files)
 
             unset_variables = _find_declared_variables(module) - variables[path].keys()
-            yield _build_proposal(
+            var_files = settings_files.find_var_files(path, unset_variables)
+            environments = _find_environments(path, module, var_files, settings_files)
+            proposal = _build_proposal(
                 path,
                 module,
-                doubts=doubts,
-                var_files=settings_files.find_var_files(path, unset_variables),
+                doubts=[*doubts, _WORKSPACE_DOUBT] if environments else doubts,
+                var_files=[file for file in var_files if file not in environments.values()],
                 dependencies=dependencies[path],
             )
+            if not environments:
+                yield proposal
+            for name, file in environments.items():
+                options = {"workspace": name, "varFiles": [file]}
+                yield replace(proposal, name=name, environment=name, options=options)
 
     def _looks_like_root_module(self, path: str) -> bool:
         return self._uncalled_modules[path].backend is not None or LOCK_FILE in self._tree[path]
@@ -232,6 +248,28 @@ def _build_proposal(
         explained=tuple(explanations),
         notices=tuple(notices),
     )
+
+
+def _find_environments(
+    path: str, module: Module, var_files: Sequence[str], settings_files: SettingsFiles
+) -> dict[str, str]:
+    """Map environments to files like ``prod.tfvars``, if only workspaces can keep them apart."""
+    if (
+        get_backend_type(module) in _CLOUD_BACKENDS
+        or find_partial_backend(_make_plain_stack(path), module, {})
+        or settings_files.find_backend_files(path, ())
+    ):
+        return {}
+
+    files_by_name: dict[str, str] = {}
+    for file in var_files:
+        own_file = _ENVIRONMENT_VAR_FILE.fullmatch(file)
+        name = own_file and (own_file["directory"] or own_file["stem"])
+        if name and guess_environment(name):
+            if name in files_by_name:
+                return {}
+            files_by_name[name] = file
+    return files_by_name if len(files_by_name) > 1 else {}
 
 
 def _find_backend_doubts(path: str, module: Module, settings_files: SettingsFiles) -> Iterator[str]:

@@ -22,7 +22,7 @@ def test_only_standalone_charts_are_proposed(tmp_path: Path) -> None:
     with (tmp_path / "charts/shared/Chart.yaml").open("a") as file:
         file.write("type: library\n")
     (tmp_path / "charts/web/values-prod.yaml").write_text("a: 1\n")
-    (found,) = [one for one in propose_releases(tmp_path) if not one.left_out]
+    (found,) = [one for one in propose_releases(tmp_path, lambda _chart: None) if not one.left_out]
     assert found.path == "charts/web"
     assert found.options == {
         "release": "web",
@@ -41,7 +41,7 @@ def test_each_environment_gets_its_own_release_and_namespace(tmp_path: Path, for
     for name in (form.format("staging"), form.format("prod"), "values-ha.yaml", "values.yaml"):
         (tmp_path / "web" / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / "web" / name).write_text("a: 1\n")
-    *releases, unused = propose_releases(tmp_path)
+    *releases, unused = propose_releases(tmp_path, lambda _chart: None)
     assert unused.path == "web/values-ha.yaml"
     assert [(one.name, one.options["namespace"], one.options["valuesFiles"]) for one in releases] == [
         (name, f"web-{name}", [form.format(name)]) for name in ("prod", "staging")
@@ -52,7 +52,7 @@ def test_chart_is_proposed_once_even_if_its_example_depends_on_it(tmp_path: Path
     chart(tmp_path, "web")
     chart(tmp_path, "packaging/web")
     chart(tmp_path, "examples/shop", "../../web")
-    left_out = {one.path: one.left_out for one in propose_releases(tmp_path)}
+    left_out = {one.path: one.left_out for one in propose_releases(tmp_path, lambda _chart: None)}
     assert (left_out["web"], left_out["packaging/web"]) == ("", "the same chart name as web")
 
 
@@ -80,7 +80,7 @@ def test_vendored_chart_is_proposed_unless_in_a_go_module(tmp_path: Path) -> Non
     chart(tmp_path, "vendor/redis")
     chart(tmp_path, "api/vendor/example.com/lib/chart")
     (tmp_path / "api/vendor/modules.txt").touch()
-    assert [found.path for found in propose_releases(tmp_path)] == ["vendor/redis"]
+    assert [found.path for found in propose_releases(tmp_path, lambda _chart: None)] == ["vendor/redis"]
 
 
 @pytest.mark.parametrize("form", ["envs/{}/values.yaml", "values/{}.yaml", "values-{}.yaml"])
@@ -89,8 +89,8 @@ def test_outer_values_files_are_used_only_if_there_is_one_chart(tmp_path: Path, 
     common, dev, prod, other = files = [form.format(name) for name in ("common", "dev", "prod", "redis-prod")]
     for file in files:
         write(tmp_path, file, "a: 1\n")
-    *releases, unused = propose_releases(tmp_path)
+    *releases, unused = propose_releases(tmp_path, lambda _chart: None)
     assert [one.options["valuesFiles"] for one in releases] == [[f"../{common}", f"../{own}"] for own in (dev, prod)]
     assert unused.path == other
     chart(tmp_path, "api")
-    assert [one.path for one in propose_releases(tmp_path) if one.left_out] == files
+    assert [one.path for one in propose_releases(tmp_path, lambda _chart: None) if one.left_out] == files

@@ -1,0 +1,178 @@
+"""Turns proposals into the entries of ``sluiceway.yaml``.
+
+Stacks that differ only in their environment become one entry with ``targets``. Their ids and
+options stay what they would be with an entry each.
+"""
+
+import posixpath
+import re
+from dataclasses import dataclass, field
+from itertools import count
+from typing import Any
+
+from sluiceway.adapters.base import Proposal
+from sluiceway.adapters.layout import guess_environment
+from sluiceway.commands.init.proposals import Proposals
+
+_TARGET_NAME = re.compile(r"[A-Za-z0-9._-]+")
+_PATH_THAT_IS_AN_ID = re.compile(r"[A-Za-z0-9._/@+-]+")
+_TARGET = "${target}"
+
+_ByTarget = dict[str, Any]
+"""One part of an entry, as each target has it."""
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """An item of ``stacks``, and what the user should check about it."""
+
+    keys: dict[str, Any]
+    doubts: list[str]
+
+
+@dataclass
+class Entries:
+    """The keys ``stacks`` and ``targets``."""
+
+    stacks: list[Entry] = field(default_factory=list)
+    variables: dict[str, dict[str, str]] = field(default_factory=dict)
+    """The ``vars`` of each target."""
+
+
+class _Differs(Exception):
+    """The stacks differ in more than their environment."""
+
+
+def build_entries(stacks: Proposals) -> Entries:
+    groups: dict[object, dict[str, Proposal]] = {}
+    tools: dict[object, str] = {}
+    for index, (tool, proposal) in enumerate(stacks):
+        target = _find_target(proposal)
+        if not target:
+            key: object = index
+        elif proposal.name:
+            key = (tool, "named", proposal.path, proposal.name.removesuffix(target))
+        else:
+            key = (tool, "siblings", posixpath.dirname(proposal.path))
+        groups.setdefault(key, {})[target] = proposal
+        tools[key] = tool
+
+    entries = Entries()
+    for key, proposals in groups.items():
+        try:
+            entries.stacks.append(_combine(tools[key], proposals, entries.variables))
+        except _Differs:
+            for proposal in proposals.values():
+                keys = _list_keys(tools[key], proposal)
+                entries.stacks.append(Entry(keys, proposal.unsure.splitlines()))
+    return entries
+
+
+def _find_target(proposal: Proposal) -> str:
+    """Return the environment that a stack's name, or else its directory, stands for."""
+    if not _PATH_THAT_IS_AN_ID.fullmatch(proposal.path):
+        return ""
+    if proposal.environment:
+        name = proposal.environment
+    elif proposal.name:
+        is_environment = not proposal.is_declared and guess_environment(proposal.name)
+        name = proposal.name if is_environment else ""
+    else:
+        directory = posixpath.basename(proposal.path)
+        name = directory if guess_environment(proposal.path).endswith(directory) else ""
+    return name if _TARGET_NAME.fullmatch(name) else ""
+
+
+def _list_keys(tool: str, proposal: Proposal) -> dict[str, Any]:
+    keys = {
+        "path": proposal.path,
+        "name": proposal.name,
+        "tool": tool,
+        "dependsOn": list(proposal.depends_on),
+        "options": dict(proposal.options),
+        "set": dict(proposal.settings),
+    }
+    return {key: value for key, value in keys.items() if value}
+
+
+def _combine(
+    tool: str, proposals: dict[str, Proposal], variables: dict[str, dict[str, str]]
+) -> Entry:
+    """Return one entry for the proposals of all targets, and add the variables that it needs."""
+    first_target, first = next(iter(proposals.items()))
+    if not first_target or (len(proposals) == 1 and not first.environment):
+        raise _Differs
+
+    keys = {target: _list_keys(tool, proposal) for target, proposal in proposals.items()}
+    contexts = {}
+    for target, target_keys in keys.items():
+        target_keys.pop("name", None)
+        contexts[target] = target_keys.get("options", {}).pop("context", None)
+    if None in contexts.values() and any(contexts.values()):
+        raise _Differs
+
+    # Doubts that name a file or a stack may differ by environment too.
+    doubts = _unify({target: proposal.unsure for target, proposal in proposals.items()})
+    shared_keys = _unify(keys)
+    entry = {"path": shared_keys.pop("path"), "targets": list(proposals)}
+    if not first.name:
+        entry["id"] = entry["path"]
+    elif first.name != first_target:
+        entry["name"] = first.name.removesuffix(first_target) + _TARGET
+    entry.update(shared_keys)
+
+    for target in proposals:
+        variables.setdefault(target, {})
+    if any(contexts.values()):
+        entry["options"] = {"context": _add_context(contexts, variables), **entry["options"]}
+    return Entry(entry, doubts.splitlines())
+
+
+def _add_context(contexts: _ByTarget, variables: dict[str, dict[str, str]]) -> str:
+    """Store each target's context in the first variable that has no other value yet."""
+    names = (f"context{number}" if number > 1 else "context" for number in count(1))
+    name = next(
+        name
+        for name in names
+        if all(variables[target].get(name, value) == value for target, value in contexts.items())
+    )
+    for target, context in contexts.items():
+        variables[target][name] = context
+    return f"${{{name}}}"
+
+
+def _unify(parts: _ByTarget) -> Any:
+    """Return the one value that expands to each target's part."""
+    first, *others = parts.values()
+    if any(type(other) is not type(first) for other in others):
+        raise _Differs
+
+    if isinstance(first, str):
+        return _unify_strings(parts)
+    if isinstance(first, dict) and all(other.keys() == first.keys() for other in others):
+        return {_escape(str(key)): _unify(_select(parts, key)) for key in first}
+    if isinstance(first, list) and all(len(other) == len(first) for other in others):
+        return [_unify(_select(parts, index)) for index in range(len(first))]
+    if all(other == first for other in others):
+        return first
+    raise _Differs
+
+
+def _unify_strings(texts: _ByTarget) -> str:
+    first_target, first = next(iter(texts.items()))
+    if all(text == first for text in texts.values()):
+        return _escape(first)
+
+    # The name may also be a part of another word, as `dev` is in `devices-dev`.
+    for pieces in (first.split(first_target), first.rsplit(first_target, 1)):
+        if "$" not in first and all(target.join(pieces) == text for target, text in texts.items()):
+            return _TARGET.join(pieces)
+    raise _Differs
+
+
+def _select(parts: _ByTarget, key: Any) -> _ByTarget:
+    return {target: part[key] for target, part in parts.items()}
+
+
+def _escape(text: str) -> str:
+    return text.replace("${", "$${")
