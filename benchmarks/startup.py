@@ -49,12 +49,7 @@ def main() -> None:
         check = [sys.executable, "-m", "sluiceway", "check"]
         for layout in ("directories", "targets"):
             small, large = (
-                Run(
-                    f"{count} stacks",
-                    [sys.executable, "-m", "sluiceway", "check"],
-                    environment,
-                    root / f"{layout}{count}",
-                )
+                Run(f"{count} stacks", check, environment, root / f"{layout}{count}")
                 for count in (asked.stacks, 10 * asked.stacks)
             )
             _write_expanded(small.cwd, asked.stacks, layout)

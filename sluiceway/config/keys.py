@@ -27,7 +27,7 @@ from sluiceway.config.key_types import (
     ValueGlob,
     choose_mapping_tag,
 )
-from sluiceway.config.rule_keys import AutoDeployKeys, Destroy, Hold, ProtectGlob, Unprotect
+from sluiceway.config.rule_keys import AutoDeploy, Destroy, Hold, ProtectGlob, Unprotect
 from sluiceway.config.setting_keys import SettingSource
 from sluiceway.config.variables import VariableName
 
@@ -149,7 +149,7 @@ class StackKeys(Options):
         examples=[["aws_db_instance.legacy"]],
     )
     hold: Maybe[Hold] = Field(default=None, description="Why this stack must not be deployed.")
-    auto_deploy: Maybe[list[AutoDeployKeys]] = Field(
+    auto_deploy: Maybe[AutoDeploy] = Field(
         default=None,
         description="Replaces the inherited `autoDeploy` for this stack. `[]` turns it off.",
     )
@@ -192,7 +192,7 @@ class TargetKeys(Options):
     hold: Maybe[Hold] = Field(
         default=None, description="Why its stacks must not be deployed. An entry can't override it."
     )
-    auto_deploy: Maybe[list[AutoDeployKeys]] = Field(
+    auto_deploy: Maybe[AutoDeploy] = Field(
         default=None, description="Replaces the top-level `autoDeploy` for its stacks."
     )
 
@@ -329,7 +329,7 @@ class FileKeys(Options):
         examples=[["aws_db_instance", "PersistentVolumeClaim"]],
     )
     hold: Maybe[Hold] = Field(default=None, description="Why no stack may be deployed.")
-    auto_deploy: Maybe[list[AutoDeployKeys]] = Field(
+    auto_deploy: Maybe[AutoDeploy] = Field(
         default=None,
         description=(
             "The changes that need no approval. It doesn't apply to a stack that has no entry, or "

@@ -7,9 +7,17 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Annotated, Any, Literal, get_args
 
-from pydantic import AfterValidator, BeforeValidator, Discriminator, Field, Tag
+from pydantic import (
+    AfterValidator,
+    BeforeValidator,
+    ConfigDict,
+    Discriminator,
+    Field,
+    Tag,
+    WrapValidator,
+)
 
-from sluiceway.adapters.options import Line, Maybe, Options, Text
+from sluiceway.adapters.options import Fitting, Line, Maybe, Options, Text
 from sluiceway.config.document import printable
 from sluiceway.config.key_types import (
     LIST_TAG,
@@ -143,7 +151,12 @@ def _find_rule_misfits(rule: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 class AutoDeployKeys(Options):
     """Changes that need no approval."""
 
-    fits = _find_rule_misfits
+    model_config = ConfigDict(
+        json_schema_extra={
+            "if": {"properties": {"op": {"enum": ["update", ["update"]]}}},
+            "else": {"required": ["type"]},
+        }
+    )
 
     op: _Ops = Field(description="`create`, `update`, `replace` or `delete`, or a list of them.")
     type: Maybe[_TypeGlob] = Field(
@@ -156,6 +169,10 @@ class AutoDeployKeys(Options):
         description="The fields that an update may change, as in `showValues`. Defaults to all.",
         examples=[["spec..containers[*].image"]],
     )
+
+
+# `Options.fits` would not do: pydantic applies it only to the first field that uses a model.
+AutoDeploy = list[Annotated[AutoDeployKeys, WrapValidator(Fitting(_find_rule_misfits))]]
 
 
 def build_rule(keys: AutoDeployKeys) -> AutoDeployRule:

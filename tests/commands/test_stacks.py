@@ -1,3 +1,5 @@
+import pytest
+
 from tests.commands.conftest import Program
 
 
@@ -33,3 +35,21 @@ def test_problems(program: Program) -> None:
 def test_all_ignored(program: Program) -> None:
     program.declare("web", extra="ignore: [web]\n")
     assert program("stacks").out == "No stacks in sluiceway.yaml: all its stacks are ignored.\n"
+
+
+def test_expansion_is_listed_without_secrets(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(type(program.adapter), "check_settings", lambda *_arguments: [], raising=False)
+    monkeypatch.setenv("TAG", "hunter2")
+    settings = '{count: "${count}", tag: {env: TAG}, db.password: hunter2, urls: {value: ["https://a:hunter2@b"]}}'
+    targets = "targets: {prod: {vars: {count: 3}, hold: freeze}}\n"
+    program.declare("web", more=f", targets: [prod], set: {settings}", extra=targets)
+
+    (stack,) = program("stacks", "--format", "json").json["stacks"]
+    assert (stack["stack"], stack["target"], stack["hold"]) == ("web:prod", "prod", "freeze")
+    assert stack["set"] == {
+        "count": 3,
+        "tag": {"env": "TAG"},
+        "db.password": "(secret)",
+        "urls": {"value": ["(secret)"]},
+    }
+    assert "  set count: 3\n  set tag: {env: TAG}\n  set db.password: (secret)\n" in program("stacks").out

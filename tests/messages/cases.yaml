@@ -70,7 +70,7 @@ problems:
     files:
       sluiceway.yaml: |
         targets:
-          staging: {vars: {zones: [a], wait: "yes", dir: a, 1st: a}, destroy: true}
+          staging: {vars: {zones: [a], wait: "yes", port: 80, dir: a, 1st: a}, destroy: true}
           prod: {vars: {context: eks}, tickers: admin, var: {}}
         stacks:
           - {path: web, tool: kubectl, targets: [prd, qa, prod, prod, [a]], tickers: write}
@@ -79,7 +79,7 @@ problems:
           - {path: c, tool: kubectl, targets: [prod], inputs: ["${contxt}", "${zone}", "${a:-b}"]}
           - {path: "${dir}", tool: kubectl, targets: [prod]}
           - {path: d, tool: kubectl, targets: [staging], id: "d-${zones}", set: {d: 1, "${dir}": 2}}
-          - {path: web, tool: kubectl, targets: [staging], options: {wait: "${wait}"}}
+          - {path: web, tool: kubectl, targets: [staging], options: {wait: "${wait}", context: "${port}"}}
           - {path: web, tool: kubectl, name: staging}
           - {path: web, tool: kubectl, targets: [staging, prod], name: "x-${target}", id: same}
       web/a.yaml: ""
@@ -432,6 +432,18 @@ problems:
               - uses: actions/checkout@v6
               - uses: your-org/sluiceway@main
               - uses: your-org/sluiceway@main
+  - says: "A variable of `set` that depends on the run:"
+    files:
+      .github/workflows/sluiceway.yml: |
+        on: [push, issues]
+        permissions: {contents: read, issues: write, deployments: write, actions: read}
+        jobs:
+          dashboard:
+            steps:
+              - {if: "github.event_name == 'push'", run: echo BUILD=1 >> $GITHUB_ENV}
+              - {uses: acme/sluiceway@v1, env: {TAG: "${{ github.sha }}"}}
+      sluiceway.yml: "stacks: [{path: ., tool: opentofu, set: {tag: {env: TAG}, build: {env: BUILD}}}]\n"
+      main.tf: "variable \"tag\" {}\nvariable \"build\" {}\n"
   - says: "Warnings about a workflow. The default branch of this repo is `trunk`:"
     files:
       .git/HEAD: "ref: refs/heads/trunk\n"
