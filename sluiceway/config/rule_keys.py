@@ -41,6 +41,8 @@ _INSTANCE_KEY = re.compile(r'\[(?:"(?:\\.|[^"\\])*+"|[0-9*?]++)\]')
 """As in ``aws_instance.web[0]`` or ``module.site["eu"]``."""
 _NEVER_IN_ADDRESS = re.compile(r"^[!/]|[\s{}\[\]()|,^\\+]|//|[/.$]$")
 _NEVER_IN_TYPE = re.compile(r"^/|[^\w*?:/.$@-]|//|[/.$]$")
+_ACTION_PREFIX = "action "
+"""The type of an action in a root module is the only one with a space."""
 _TRIMMED_LINE = r"[^\s\u0000-\u001f](?:[^\u0000-\u001f]*[^\s\u0000-\u001f])?"
 
 
@@ -70,7 +72,7 @@ def _check_protect_glob(value: str) -> str:
 
 def _check_type_glob(value: str) -> str:
     _check_not_blank(value)
-    _reject_unmatchable(_NEVER_IN_TYPE.search(value))
+    _reject_unmatchable(_NEVER_IN_TYPE.search(value.removeprefix(_ACTION_PREFIX)))
     return value
 
 
@@ -121,7 +123,7 @@ _Ops = Annotated[
     Annotated[_Op, Tag(STRING_TAG)] | Annotated[list[_Op], *_NOT_EMPTY, Tag(LIST_TAG)],
     Discriminator(choose_list_tag),
 ]
-_TypeGlob = Annotated[str, Text(_check_type_glob, r"[\w*?:/.$@-]+")]
+_TypeGlob = Annotated[str, Text(_check_type_glob, rf"(?:{_ACTION_PREFIX})?[\w*?:/.$@-]+")]
 _FieldGlob = Annotated[str, Text(_check_field_glob, r"(?!.*\*\*)" + _TRIMMED_LINE)]
 _FieldGlobs = Annotated[list[_FieldGlob], *_NOT_EMPTY]
 _Addresses = list[Annotated[str, Text(_check_address, _TRIMMED_LINE)]]

@@ -168,18 +168,16 @@ def test_check_names_the_encrypted_file_and_stops_no_other_stack(
     assert adapter.check_files(stack, tmp_path) == []
 
 
-def test_init_lists_what_it_leaves_out(tmp_path: Path) -> None:
+def test_init_proposes_stacks_with_encrypted_files(tmp_path: Path) -> None:
     write(tmp_path / "chart", {**CHART, "values-prod.yaml": "values.yaml", "secrets.yaml": "values.yaml"})
     write(tmp_path / "generated", kustomization("secretGenerator: [{name: a, envs: [x]}]", "token.env"))
     write(tmp_path, {"plain/a.yaml": "whole-secret.yaml", "operator/a.yaml": "sops-secret.yaml"})
     proposals = [proposal for _tool, proposal in propose_stacks(tmp_path)]
     assert {proposal.path: "SOPS" in proposal.unsure for proposal in proposals if not proposal.left_out} == {
-        "chart": True,
+        "chart": False,
         "operator": False,
+        "plain": False,
     }
     assert [proposal.path for proposal in proposals if "SOPS" in proposal.left_out] == [
-        "chart/secrets.yaml",
-        "chart/values-prod.yaml",
         "generated",
-        "plain",
     ]

@@ -111,8 +111,6 @@ def _combine(
     if None in contexts.values() and any(contexts.values()):
         raise _Differs
 
-    # Doubts that name a file or a stack may differ by environment too.
-    doubts = _unify({target: proposal.unsure for target, proposal in proposals.items()})
     shared_keys = _unify(keys)
     entry = {"path": shared_keys.pop("path"), "targets": list(proposals)}
     if not first.name:
@@ -125,7 +123,19 @@ def _combine(
         variables.setdefault(target, {})
     if any(contexts.values()):
         entry["options"] = {"context": _add_context(contexts, variables), **entry["options"]}
-    return Entry(entry, doubts.splitlines())
+    return Entry(entry, _merge_doubts(proposals))
+
+
+def _merge_doubts(proposals: dict[str, Proposal]) -> list[str]:
+    """List each doubt once, with its targets unless it concerns them all."""
+    targets_by_doubt: dict[str, list[str]] = {}
+    for target, proposal in proposals.items():
+        for doubt in proposal.unsure.splitlines():
+            targets_by_doubt.setdefault(doubt, []).append(target)
+    return [
+        doubt if len(targets) == len(proposals) else f"for {', '.join(targets)}: {doubt}"
+        for doubt, targets in targets_by_doubt.items()
+    ]
 
 
 def _add_context(contexts: _ByTarget, variables: dict[str, dict[str, str]]) -> str:

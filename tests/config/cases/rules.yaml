@@ -6,7 +6,7 @@ a rule for more than updates needs a type at every level:
     targets:
       prod: {autoDeploy: [{op: [update, create]}]}
     stacks:
-      - {path: web, tool: kubectl, autoDeploy: [{op: replace}, {op: update}, {op: create, type: Job, paths: [spec]}]}
+      - {path: web, tool: kubectl, autoDeploy: [{op: replace}, {op: update}, {op: create, type: action ring, paths: [spec]}]}
   problems:
     - '1 autoDeploy[0].type: is required for anything but an update: name the types that it applies to'
     - '3 targets.prod.autoDeploy[0].type: is required for anything but an update: name the types that it applies to'
