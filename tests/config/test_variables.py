@@ -1,8 +1,11 @@
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from sluiceway.config.document import Node, Position
 from sluiceway.config.variables import Budget, Reference, Substitution, parse_template
+
+pytestmark = pytest.mark.slow
 
 TEXTS = st.text("${}ab_- \n", max_size=12)
 NAMES = st.sampled_from(["a", "b", "a-b_1"])
