@@ -8,7 +8,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 from sluiceway.adapters.helm.chart.yaml_files import UnreadableFile, parse_mapping, read_text
+from sluiceway.adapters.helm.helmfile.scalars import load_document
 from sluiceway.adapters.source_tree import walk_source_directories
 
 _HELMFILE_NAME = re.compile(r"(?:.*[-_.])?helmfile(?:[-_.].*)?\.ya?ml(?:\.gotmpl)?")
@@ -97,10 +100,14 @@ def _read_documents(root: Path, path: str) -> Iterator[dict[str, Any]]:
         raise NotTaken("uses templates")
 
     for part in _DOCUMENT_START.split(text):
-        document = parse_mapping(part)
-        if isinstance(document, UnreadableFile):
-            raise NotTaken(f"can't be read ({path}: {document.problem})")
-        yield dict(document)
+        # This also limits the depth and the aliases.
+        checked = parse_mapping(part)
+        if isinstance(checked, UnreadableFile):
+            raise NotTaken(f"can't be read ({path}: {checked.problem})")
+        try:
+            yield load_document(part)
+        except (yaml.YAMLError, ValueError, RecursionError):
+            raise NotTaken(f"can't be read ({path} has a tag or is nested too deeply)") from None
 
 
 def _add_layer(content: dict[str, Any], layer: Mapping[str, Any]) -> None:

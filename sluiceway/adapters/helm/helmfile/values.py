@@ -4,6 +4,7 @@ helmfile passes ``values`` in order, then ``secrets``, then ``set``. Sluiceway's
 comes last, so an inline value that a later file overrides is dropped.
 """
 
+import json
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
@@ -42,7 +43,7 @@ def read_values(helmfile: Helmfile, release: Mapping[str, Any]) -> Values:
     values = Values()
     for item in [*as_list(release.get("values")), *as_list(release.get("secrets"))]:
         if isinstance(item, dict):
-            values.inline = merge(values.inline, item)
+            values.inline = merge(values.inline, _to_json_data(item))
             continue
 
         files = helmfile.match_files(str(item))
@@ -85,6 +86,15 @@ def merge(base: Mapping[str, Any], override: Mapping[str, Any]) -> dict[str, Any
     return merged
 
 
+def _to_json_data(tree: dict[Any, Any]) -> dict[str, Any]:
+    """Turn keys into strings, as helm does."""
+    try:
+        data: dict[str, Any] = json.loads(json.dumps(tree))
+    except (TypeError, ValueError, RecursionError):
+        raise NotTaken("has inline values that are not plain data") from None
+    return data
+
+
 def _drop_overridden(inline: Mapping[str, Any], later: Mapping[str, Any]) -> dict[str, Any]:
     kept = {}
     for key, value in inline.items():
@@ -101,10 +111,9 @@ def _read_set_item(item: Mapping[str, Any], doubts: list[str], *, is_typed: bool
     if not name or "file" in item or re.search(r"[\[\],=]", name):
         raise NotTaken(f"sets `{name}` from a file or inside a list")
 
-    def convert(written: Any) -> Any:
-        if isinstance(written, (float, dict, list)):
-            raise NotTaken(f"sets `{name}` to a value that has to be written in quotes")
-        text = str(written).lower() if isinstance(written, bool) else str(written)
+    def convert(text: Any) -> Any:
+        if not isinstance(text, str):
+            raise NotTaken(f"sets `{name}` to a list or a mapping")
         if not is_typed or not _INTEGER.fullmatch(text):
             return _KEYWORDS.get(text.lower(), text) if is_typed else text
         if abs(int(text)) < _SMALLEST_WITH_EXPONENT:
@@ -112,7 +121,7 @@ def _read_set_item(item: Mapping[str, Any], doubts: list[str], *, is_typed: bool
         doubts.append(f"`{name}` is now a string, because helm would write it with an exponent")
         return text
 
-    if item.get("value") not in (None, ""):
+    if item.get("value"):
         value = convert(item["value"])
     elif item.get("values"):
         value = [convert(element) for element in as_list(item["values"])]
