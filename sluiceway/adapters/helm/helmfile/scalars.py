@@ -12,7 +12,7 @@ _RESOLVERS = {
     "float": r"[-+]?(?:\.[0-9]+|[0-9]{1,20}\.[0-9]*)(?:[eE][-+]?[0-9]{1,2})?",
     "merge": r"<<",
 }
-_TEXT_KEYS = ("version", "name", "namespace", "kubeContext")
+_TEXT_KEYS = ("version", "name", "namespace", "kubeContext", "set", "setString")
 """helmfile reads these keys of a release as they are spelled, even if they look like numbers."""
 
 
@@ -46,5 +46,14 @@ class _SpellingLoader(yaml.CSafeLoader):
 def _keep_spelling(release: Any, spelled: Any) -> Any:
     if not isinstance(release, dict):
         return release
-    keys = [key for key in (*_TEXT_KEYS, "set", "setString") if release.get(key) is not None]
-    return release | {key: spelled[key] for key in keys}
+    keys = [key for key in _TEXT_KEYS if release.get(key) is not None]
+    return release | {key: _respell(release[key], spelled[key]) for key in keys}
+
+
+def _respell(node: Any, spelled: Any) -> Any:
+    """Return ``node`` with each scalar as it is written. A null stays one."""
+    if isinstance(node, list):
+        return list(map(_respell, node, spelled))
+    if isinstance(node, dict):
+        return {key: _respell(value, spelled.get(key)) for key, value in node.items()}
+    return None if node is None else spelled
