@@ -63,6 +63,9 @@ def _run_sops(runner: Runner, path: Path, root: Path, ciphertext: str) -> bytes:
     outcome = runner.run(command)
     if not succeeded(outcome):
         raise StepFailed(_failure_reason(outcome, name))
+    if outcome.replayed and not outcome.stdout:
+        # The recording is from a release that refused encrypted files.
+        raise StepFailed(sops.encrypted_file_reason(name))
     return outcome.stdout
 
 

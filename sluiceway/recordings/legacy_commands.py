@@ -31,6 +31,7 @@ _ADDED_COMMANDS = (
     "helm template served <tmp>/*",
     "helm upgrade * --dry-run=server *",
     "helm version --short*",
+    "sops decrypt *",
 )
 """Globs for the command lines that an older recording may lack."""
 

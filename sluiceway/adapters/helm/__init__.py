@@ -1,7 +1,7 @@
 """The adapter for Helm. A stack is one release of one chart.
 
-``adapter.py`` is the entry point. Its steps are ``preview/``, ``drift.py``, ``deploy/`` and
-``tool_diff.py``, and they run the command lines of ``commands.py`` through ``client.py``.
+``adapter.py`` is the entry point. Its steps are ``preview/``, ``drift.py``, ``deploy/``,
+``destroy/`` and ``tool_diff.py``. They run the commands of ``commands.py`` through ``client.py``.
 
 A preview reads the chart's files (``chart/``), renders them (``render/``), and compares the result
 (``comparison.py``) with what helm stored (``release.py``). It then predicts what helm will do in

@@ -31,7 +31,8 @@ class HelmAdapter(BuiltInAdapter):
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
         from sluiceway.adapters.helm.chart.check import check_files
 
-        return check_files(stack, root)
+        # A destroy reads only what helm has stored.
+        return [] if stack.destroy else check_files(stack, root)
 
     def is_stack_directory(self, directory: Path, options: Mapping[str, Any]) -> bool:
         from sluiceway.adapters.helm.chart.stack_directories import is_stack_directory
@@ -44,13 +45,30 @@ class HelmAdapter(BuiltInAdapter):
         root: Path,
         environment: Mapping[str, str],  # noqa: ARG002
     ) -> list[FileProblem]:
-        """Warn about files that are encrypted with SOPS, and about time limits that conflict."""
+        """Report missing values files, ciphertext in a chart, and time limits that conflict."""
         from sluiceway.adapters.encrypted_files import as_check_problems
+        from sluiceway.adapters.helm.chart.check import find_missing_values_files
         from sluiceway.adapters.helm.chart.encrypted import find_encrypted_inputs
         from sluiceway.adapters.helm.deploy.time_limit import find_timeout_problems
 
-        encrypted_inputs = find_encrypted_inputs(stack, root)
-        return [*as_check_problems(encrypted_inputs), *find_timeout_problems(stack)]
+        if stack.destroy:
+            return []
+        return [
+            *find_missing_values_files(stack, root),
+            *as_check_problems(find_encrypted_inputs(stack, root)),
+            *find_timeout_problems(stack),
+        ]
+
+    def check_settings(self, stack: Stack, root: Path) -> list[FileProblem]:
+        from sluiceway.adapters.helm.chart.settings import check_settings
+
+        return check_settings(stack, root)
+
+    def store(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> str | None:
+        from sluiceway.adapters.kubernetes.neighbours import name_cluster, stack_release
+
+        cluster = name_cluster(stack, root, environment)
+        return None if cluster is None else repr((self.tool, cluster, stack_release(stack)))
 
     def destination(
         self, stack: Stack, root: Path, environment: Mapping[str, str]
@@ -90,6 +108,12 @@ class HelmAdapter(BuiltInAdapter):
         return preview_stack(place, keep=keep)
 
     @returns_failure
+    def preview_destroy(self, place: Workplace, *, keep: bool = False) -> Preview:
+        from sluiceway.adapters.helm.destroy.row import preview_destroy
+
+        return preview_destroy(place, keep=keep)
+
+    @returns_failure
     def drift(self, place: Workplace, preview: Preview) -> DriftFound:
         from sluiceway.adapters.helm.drift import check_drift
         from sluiceway.adapters.helm.preview.row import HelmPreview
@@ -112,6 +136,11 @@ class HelmAdapter(BuiltInAdapter):
         from sluiceway.adapters.helm.deploy.upgrade import deploy
         from sluiceway.adapters.helm.preview.plan import HelmPlan
 
+        if place.stack.destroy:
+            from sluiceway.adapters.helm.destroy.plan import DestroyPlan
+            from sluiceway.adapters.helm.destroy.uninstall import destroy
+
+            return destroy(place, expect_type(plan, DestroyPlan))
         return deploy(place, expect_type(plan, HelmPlan), repair_drift=repair_drift)
 
     @returns_failure
@@ -136,7 +165,7 @@ class HelmAdapter(BuiltInAdapter):
     def list_objects(self, place: Workplace) -> Sequence[str]:
         from sluiceway.adapters.helm.preview.other_stacks import list_objects
 
-        return list_objects(place)
+        return () if place.stack.destroy else list_objects(place)
 
     # ``sluiceway init`` and GitHub workflows
 
@@ -154,6 +183,11 @@ class HelmAdapter(BuiltInAdapter):
 
     def usual_values(self) -> Sequence[str]:
         return COMMON_PATHS
+
+    def usual_protections(self, root: Path, paths: tuple[str, ...]) -> tuple[str, ...]:  # noqa: ARG002
+        from sluiceway.adapters.kubernetes.collateral import USUAL_PROTECTIONS
+
+        return USUAL_PROTECTIONS
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
         from sluiceway.adapters.helm.job_steps import STEPS

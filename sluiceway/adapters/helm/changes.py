@@ -12,7 +12,8 @@ from dataclasses import replace
 
 from sluiceway.model.changes import Change, Edit, Holder
 from sluiceway.model.order import natural_key, sort_by_code_unit, sorted_unique
-from sluiceway.model.paths import ancestors, is_within
+from sluiceway.model.paths import ancestors, is_within, write_path
+from sluiceway.model.sides import FieldSides
 
 
 def merge_changes(*sources: Iterable[Change]) -> list[Change]:
@@ -36,7 +37,12 @@ def _merge_updates(first: Change, second: Change) -> Change:
         values=tuple(values[path] for path in sort_by_code_unit(values)),
         edits=_merge_edits(first.edits, second.edits),
         holders=tuple(dict.fromkeys((*first.holders, *second.holders))),
+        sides=tuple((_index_sides(first) | _index_sides(second)).values()) or None,
     )
+
+
+def _index_sides(change: Change) -> dict[str, FieldSides]:
+    return {write_path(side.path): side for side in change.sides or ()}
 
 
 def _merge_edits(first: Sequence[Edit], second: Sequence[Edit]) -> tuple[Edit, ...]:
@@ -85,17 +91,31 @@ def subtract_edits(changes: Iterable[Change], known: Iterable[Change]) -> list[C
     return remaining
 
 
-def with_live_values(changes: Iterable[Change], live_changes: Iterable[Change]) -> Iterator[Change]:
+def with_live_values(changes: Iterable[Change], live_changes: Sequence[Change]) -> Iterator[Change]:
     """Make each edit show the live value as its old value, if that differs from the stored one."""
     live_edits = {
         (change.address, edit.path): edit for change in live_changes for edit in change.edits
     }
+    live_sides = {
+        (change.address, path): side
+        for change in live_changes
+        for path, side in _index_sides(change).items()
+    }
     for change in changes:
+        sides = [
+            _with_live_value(side, live_sides.get((change.address, path), side))
+            for path, side in _index_sides(change).items()
+        ]
         edits = []
         for edit in change.edits:
             live_edit = live_edits.get((change.address, edit.path), edit)
             edits.append(replace(live_edit, keys=edit.keys))
-        yield replace(change, edits=tuple(edits))
+        yield replace(change, edits=tuple(edits), sides=tuple(sides) or None)
+
+
+def _with_live_value(side: FieldSides, live_side: FieldSides) -> FieldSides:
+    is_next_to_secret = side.is_next_to_secret or live_side.is_next_to_secret
+    return replace(side, before=live_side.before, is_next_to_secret=is_next_to_secret)
 
 
 def with_owners(changes: Iterable[Change], live_changes: Iterable[Change]) -> Iterator[Change]:

@@ -2,15 +2,16 @@
 
 import shutil
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.base import Workplace, working_directory
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.helm import errors
 from sluiceway.adapters.helm.chart import encrypted
 from sluiceway.adapters.helm.chart.charts import Chart, find_stack_charts
+from sluiceway.adapters.helm.chart.private_values import PrivateValues
 from sluiceway.adapters.helm.chart.values import add_yaml_problem, find_values_to_mask
 from sluiceway.adapters.helm.commands import Commands
 from sluiceway.adapters.helm.manifests import (
@@ -34,24 +35,34 @@ class HelmClient:
     commands: Commands
     charts: Mapping[str, Chart]
     """The stack's chart and its local dependencies, by path. It is empty for a remote chart."""
+    private_values: PrivateValues = field(default_factory=PrivateValues)
 
     @classmethod
     def for_stack(cls, workplace: Workplace) -> "HelmClient":
         """Create the client, and mask the stack's values before any command can print them."""
         target = HelmTarget.from_stack(workplace.stack).with_wait(wait=workplace.wait)
-        charts = find_stack_charts(workplace.stack, workplace.root)
-        workplace.conceal(find_values_to_mask(workplace, charts))
         workplace.spare((target.release, target.namespace))
+        if target.repository:
+            workplace.conceal([target.repository.password])
+        if workplace.stack.destroy:
+            # A destroy needs neither the chart nor its values, and even its directory may be gone.
+            directory = working_directory(workplace.stack, workplace.root)
+            return cls(workplace, target, Commands(target, directory, workplace.private), {})
+
+        charts = find_stack_charts(workplace.stack, workplace.root)
+        private_values = PrivateValues.write(workplace, target)
+        private_documents = [file.documents for file in private_values.files]
+        workplace.conceal(find_values_to_mask(workplace, charts, private_documents))
 
         # Helm gets a private copy if the chart was downloaded, or its dependencies were built.
         chart = str(workplace.built or target.chart)
         commands = Commands(
-            target=replace(target, chart=chart),
+            target=replace(target, chart=chart, values_files=private_values.list_arguments(target)),
             directory=workplace.directory,
             private=workplace.private,
             originals={chart: target.chart} if workplace.built else {},
         )
-        return cls(workplace, target, commands, charts)
+        return cls(workplace, target, commands, charts, private_values)
 
     @property
     def chart_directory(self) -> Path:
@@ -90,7 +101,7 @@ class HelmClient:
         return manifests
 
     def refuse_encrypted_values(self) -> None:
-        encrypted.check_values(self.workplace.stack, self.workplace.root, self.charts)
+        encrypted.check_values(self.workplace.root, self.charts)
 
     def write_helper_chart(self, name: str, files: Mapping[str, str]) -> Path:
         """Write a small chart into the private directory.

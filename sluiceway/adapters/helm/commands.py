@@ -57,6 +57,13 @@ _MANIFESTS_TEMPLATE = "\n---\n{{.Manifest}}{{range .Hooks}}\n---\n{{.Manifest}}{
 RELEASE_TEMPLATE = _STATE_TEMPLATE + _VALUE_KEYS_TEMPLATE + _MANIFESTS_TEMPLATE
 """Prints a line with a release's status, revision and value keys, then its manifest and hooks."""
 
+HAS_SUBCHARTS = "# has subcharts"
+_STORED_CRDS_TEMPLATE = (
+    "{{with .Release.Chart}}{{if .Metadata.Dependencies}}" + HAS_SUBCHARTS + "{{end}}"
+    '{{range .CRDObjects}}\n---\n{{printf "%s" .File.Data}}{{end}}{{end}}\n'
+)
+"""Prints the files in the ``crds`` directory of a stored chart. Helm doesn't store subcharts."""
+
 _GO_TUNING = {"GOGC": "400"}
 """Helm and its plugin are short-lived, and by default spend much time collecting garbage."""
 
@@ -237,6 +244,20 @@ class Commands:
         return self._helm(
             "get", "metadata", self.target.release, self.target.namespace_flag(), "--output=json"
         )
+
+    def get_stored_crds(self) -> Command:
+        arguments = ["get", "all", self.target.release, self.target.namespace_flag()]
+        return replace(self._helm(*arguments, f"--template={_STORED_CRDS_TEMPLATE}"), tried=True)
+
+    def uninstall(self) -> Command:
+        """Run the delete hooks and delete the release's objects, without waiting for them."""
+        arguments = ["uninstall", self.target.release, self.target.namespace_flag()]
+        return replace(self._helm(*arguments, "--keep-history"), writes=True)
+
+    def remove_history(self) -> Command:
+        """Forget a release that is already uninstalled."""
+        arguments = ["uninstall", self.target.release, self.target.namespace_flag()]
+        return replace(self._helm(*arguments), writes=True)
 
     # The chart
 

@@ -195,17 +195,23 @@ def to_changes(
     diffs: Iterable[ManifestDiff],
     shows: ShowsValue,
     get_live_object: Callable[[ObjectRef], LiveObject | None],
+    *,
+    with_sides: bool = False,
 ) -> tuple[Change, ...]:
     """Return one change for each address that differs."""
     changed = [_shorten_paths(diff) for diff in diffs if diff.op != "same"]
     return tuple(
-        to_change(diff, shows, get_live_object(diff.manifest.ref))
+        to_change(diff, shows, get_live_object(diff.manifest.ref), with_sides=with_sides)
         for diff in _merge_by_address(changed)
     )
 
 
 def to_change(
-    diff: ManifestDiff, shows: ShowsValue, live_object: LiveObject | None = None
+    diff: ManifestDiff,
+    shows: ShowsValue,
+    live_object: LiveObject | None = None,
+    *,
+    with_sides: bool = False,
 ) -> Change:
     """Return the change for a diff. The live object's managed fields help to name list items."""
     obj = diff.manifest.object
@@ -218,7 +224,8 @@ def to_change(
 
     managed_fields = live_object.metadata.get("managedFields") if live_object else None
     before = with_managed_fields(LiveObject(comparable_tree(diff.before)), managed_fields)
-    return object_changes.update_change(before, comparable_tree(diff.after), diff.paths, shows)
+    after = comparable_tree(diff.after)
+    return object_changes.update_change(before, after, diff.paths, shows, with_sides=with_sides)
 
 
 def _shorten_paths(diff: ManifestDiff) -> ManifestDiff:

@@ -30,6 +30,7 @@ from sluiceway.adapters.helm.preview.notes import deploy_notes
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings, with_live_objects
 from sluiceway.adapters.helm.preview.row import HelmPreview
 from sluiceway.adapters.helm.preview.seals import compute_seals
+from sluiceway.adapters.helm.sides import complete_sides
 from sluiceway.adapters.kubernetes.edits import as_drift
 from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER
 from sluiceway.adapters.kubernetes.wording import describe_fields
@@ -53,6 +54,15 @@ class _RunningDiffs(NamedTuple):
 
 def check_drift(workplace: Workplace, preview: HelmPreview) -> DriftFound:
     client = HelmClient.for_stack(workplace)
+    result = _find_all_drift(client, preview)
+    return replace(
+        result,
+        drift=complete_sides(client, preview.readings, result.drift, drift=True),
+        changes=complete_sides(client, preview.readings, result.changes),
+    )
+
+
+def _find_all_drift(client: HelmClient, preview: HelmPreview) -> DriftFound:
     readings = preview.readings
     code_changes = preview.diff.changes
     if readings.base is None:
@@ -139,6 +149,7 @@ def _read_diffs(
         stored=readings.last_manifests,
         ignored=client.target.ignored,
         live=readings.live,
+        with_sides=client.workplace.wants_values,
     )
 
 

@@ -99,6 +99,11 @@ class ChartManifest:
         return self.group_kind == ("batch", "Job")
 
     @property
+    def is_task(self) -> bool:
+        """Whether creating the object runs something once."""
+        return self.is_job or self.group_kind == ("", "Pod")
+
+    @property
     def has_random_name(self) -> bool:
         return RANDOM_SUFFIX in self.object.name
 
@@ -106,6 +111,11 @@ class ChartManifest:
     def has_keep_policy(self) -> bool:
         """Whether the object asks to stay in the cluster when the chart no longer has it."""
         return helm_ownership.has_keep_policy(self.object)
+
+    @property
+    def has_resource_policy(self) -> bool:
+        """Whether an uninstall skips the object. It does so for any policy, not only ``keep``."""
+        return helm_ownership.RESOURCE_POLICY in self._document_annotations
 
     @property
     def events(self) -> frozenset[str]:

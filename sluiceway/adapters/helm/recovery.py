@@ -15,6 +15,7 @@ from sluiceway.adapters.helm.release import (
     DEPLOYED,
     SUPERSEDED,
     UNINSTALLED,
+    UNINSTALLING,
     History,
     Release,
     try_read_revision,
@@ -66,7 +67,7 @@ def _describe_cause(history: History) -> str:
             "helm sorts revision 9 after 10, so it considers the release installed and refuses to "
             "deploy it"
         )
-    if history.state == "uninstalling":
+    if history.state == UNINSTALLING:
         return "an uninstall is still running or was interrupted, so helm refuses to deploy it"
     return "no revision is deployed, and helm refuses to deploy it"
 

@@ -15,6 +15,7 @@ from sluiceway.adapters.errors import StepFailed, UnreadableOutput
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RELEASE_NOT_FOUND
 from sluiceway.adapters.helm.manifests import ChartManifest, decode_output, parse_manifests
+from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import Tree, as_mapping
 from sluiceway.model.reasons import Reason
@@ -24,9 +25,10 @@ DEPLOYED = "deployed"
 FAILED = "failed"
 SUPERSEDED = "superseded"
 UNINSTALLED = "uninstalled"
+UNINSTALLING = "uninstalling"
 
 _PENDING_STATES = ("pending-install", "pending-upgrade", "pending-rollback")
-_KNOWN_STATES = (DEPLOYED, FAILED, SUPERSEDED, UNINSTALLED, "uninstalling", *_PENDING_STATES)
+_KNOWN_STATES = (DEPLOYED, FAILED, SUPERSEDED, UNINSTALLED, UNINSTALLING, *_PENDING_STATES)
 
 RELEASE_TYPE = "Release"
 """The type under which a row lists the release itself, if a deploy has to change its state."""
@@ -34,6 +36,10 @@ RELEASE_TYPE = "Release"
 _RELEASE_HEADER = re.compile(
     r"(?P<state>[a-z]{1,20}(?:-[a-z]{1,20}){0,2}) (?P<revision>[0-9]{1,9})(?: (?P<keys>\{.*\}))?\n"
 )
+
+
+def release_address(target: HelmTarget) -> str:
+    return f"{RELEASE_TYPE}/{target.namespace}/{target.release}"
 
 
 @dataclass(frozen=True, slots=True)

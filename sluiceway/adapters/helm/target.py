@@ -1,7 +1,8 @@
 """The options of a Helm stack as plain values, and the flags that pass them to helm."""
 
+import os
+import re
 from dataclasses import dataclass, field, replace
-from urllib.parse import unquote
 
 from sluiceway.adapters.kubernetes.ignore_differences.rules import (
     IGNORE_OPTION,
@@ -25,7 +26,13 @@ class Repository:
         authority, slash, path = rest.partition("/")
         credentials, _, host = authority.rpartition("@")
         username, _, password = credentials.partition(":")
-        return cls(f"{scheme}://{host}{slash}{path}", unquote(username), unquote(password))
+        return cls(f"{scheme}://{host}{slash}{path}", _unescape(username), _unescape(password))
+
+
+def _unescape(text: str) -> str:
+    """Decode the percent escapes of a URL."""
+    escapes = re.compile(r"(?:%[0-9A-Fa-f]{2})+")
+    return escapes.sub(lambda match: os.fsdecode(bytes.fromhex(match[0].replace("%", ""))), text)
 
 
 @dataclass(frozen=True, slots=True)

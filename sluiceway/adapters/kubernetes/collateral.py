@@ -31,6 +31,9 @@ from sluiceway.model.trees import get_at_path
 CLAIM_KIND = "PersistentVolumeClaim"
 _VOLUME_KIND = "PersistentVolume"
 
+USUAL_PROTECTIONS = (CLAIM_KIND, _VOLUME_KIND, "Namespace", "CustomResourceDefinition")
+"""The kinds that keep data, or contain what does. ``init`` proposes them as ``protect``."""
+
 _DEPENDENT_KINDS = (
     ("v1", CLAIM_KIND),
     ("v1", "Secret"),

@@ -38,7 +38,7 @@ def write(root: Path, files: dict[str, str]) -> None:
         (root / path).write_text(content)
 
 
-def told(root: Path) -> list[str]:
+def list_problems(root: Path) -> list[str]:
     problems = discover(root, find_adapter)
     assert isinstance(problems, tuple), problems
     return [f"{problem.file}:{problem.line} {problem.key}: {problem.problem}" for problem in problems]
@@ -99,7 +99,7 @@ def wrong(tmp_path: Path) -> Path:
 
 
 def test_all_problems_are_reported_at_once(wrong: Path) -> None:
-    assert told(wrong) == [
+    assert list_problems(wrong) == [
         f"sluiceway.yaml:5 stacks[0].options.release: {RELEASE}",
         "web/Chart.yaml:2 stacks[0].options.chart: can't be read as YAML: a `[` without its `]`, or a missing comma",
         f"sluiceway.yaml:8 stacks[0].options.version: {EXACT}",
@@ -108,7 +108,6 @@ def test_all_problems_are_reported_at_once(wrong: Path) -> None:
             "sluiceway.yaml:11 stacks[0].options.valuesFiles[1]: contains `,`, at which helm splits the flag: rename "
             "the file"
         ),
-        "sluiceway.yaml:12 stacks[0].options.valuesFiles[2]: there is no such file: fix the path, or create the file",
         "sluiceway.yaml:13 stacks[0].options.valuesFiles[3]: is outside the repo: use a path inside it",
         "web/list.yaml:2 stacks[0].options.valuesFiles[4]: is not a mapping: write keys with their values",
         f"sluiceway.yaml:15 stacks[0].options.createNamespce: {UNKNOWN}",
@@ -117,7 +116,6 @@ def test_all_problems_are_reported_at_once(wrong: Path) -> None:
         f"sluiceway.yaml:20 stacks[1].options.release: {RELEASE}",
         "sluiceway.yaml:21 stacks[1].options.chart: is outside the repo: use a path inside it",
         f"sluiceway.yaml:22 stacks[1].options.version: {NO_VERSION}",
-        "sluiceway.yaml:23 stacks[1].options.valuesFiles[0]: there is no such file: fix the path, or create the file",
         f"sluiceway.yaml:24 stacks[2].options.version: {NEEDS_VERSION}",
         f"sluiceway.yaml:25 stacks[3].options.chart: {THERE_TOO}",
         f"sluiceway.yaml:25 stacks[3].options.version: {EXACT}",
@@ -131,13 +129,13 @@ def test_all_problems_are_reported_at_once(wrong: Path) -> None:
 def test_check_prints_all_problems(wrong: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["check", "--root", str(wrong)]) == 2
     printed = capsys.readouterr().out.splitlines()
-    assert printed == [line.replace(" ", ": error: ", 1) for line in told(wrong)]
+    assert printed == [line.replace(" ", ": error: ", 1) for line in list_problems(wrong)]
 
 
 def test_option_outside_options_is_reported_with_its_right_place(tmp_path: Path) -> None:
     text = "stacks:\n  - path: web\n    tool: helm\n    chart: ./\n    options: {release: web, namespace: shop}\n"
     write(tmp_path, {"sluiceway.yaml": text, "web/x": ""})
-    assert told(tmp_path) == [
+    assert list_problems(tmp_path) == [
         f"sluiceway.yaml:4 stacks[0].chart: {BESIDE}",
         f"sluiceway.yaml:5 stacks[0].options.chart: {NEEDS_CHART}",
     ]

@@ -30,9 +30,27 @@ def check_files(stack: Stack, root: Path) -> list[FileProblem]:
 
     for index, name in enumerate(stack.options.get("valuesFiles", ())):
         file = directory / name
-        if error := _check_values_file(file, root):
+        if not _is_missing(file, root) and (error := _check_values_file(file, root)):
             problems.append(_to_file_problem(f"options.valuesFiles[{index}]", file, root, error))
     return problems
+
+
+def find_missing_values_files(stack: Stack, root: Path) -> Iterator[FileProblem]:
+    """Report the files that a job may still generate. They stop only the stack's own preview."""
+    for index, name in enumerate(stack.options.get("valuesFiles", ())):
+        if _is_missing(root / stack.path / name, root):
+            problem = "there is no such file: fix the path, or create the file"
+            yield FileProblem(f"options.valuesFiles[{index}]", problem, fails_preview=True)
+
+
+def _is_missing(file: Path, root: Path) -> bool:
+    try:
+        file.lstat()
+    except FileNotFoundError:
+        return is_inside(file, root)
+    except OSError:
+        return False
+    return False
 
 
 def _check_local_chart(directory: Path, root: Path) -> Iterator[FileProblem]:

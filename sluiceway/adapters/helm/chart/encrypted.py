@@ -1,7 +1,8 @@
-"""Finds SOPS ciphertext in a release: in its values, its charts' files and its render.
+"""Finds SOPS ciphertext in a release: in its charts' files and in its render.
 
-Helm doesn't decrypt anything, so it would deploy the ciphertext in place of the secret. A parameter
-named ``chart_paths`` has the paths of the stack's local charts.
+Only the stack's values files are decrypted. Helm reads a chart's own files by itself, so it would
+deploy their ciphertext in place of the secret. A parameter named ``chart_paths`` has the paths of
+the stack's local charts.
 """
 
 import re
@@ -9,7 +10,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from sluiceway.adapters.encrypted_files import display_path, find_encrypted_files, read_if_encrypted
+from sluiceway.adapters.decryption import is_encrypted
+from sluiceway.adapters.encrypted_files import display_path, read_if_encrypted
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.chart.charts import CHART_FILE, find_stack_charts
 from sluiceway.adapters.helm.chart.values import VALUES_FILE
@@ -29,18 +31,18 @@ _FILE_ACCESS = re.compile(
 
 
 def find_encrypted_inputs(stack: Stack, root: Path) -> list[Reason]:
-    """Return a reason for each encrypted file that the stack reads, without running helm."""
+    """Return a reason for each encrypted file of the stack's charts, without running helm."""
     chart_paths = find_stack_charts(stack, root)
-    return [*_find_in_values(stack, root, chart_paths), *_find_in_chart_files(root, chart_paths)]
+    return [*_find_in_values(root, chart_paths), *_find_in_chart_files(root, chart_paths)]
 
 
-def check_values(stack: Stack, root: Path, chart_paths: Iterable[str]) -> None:
-    """Refuse encrypted values files.
+def check_values(root: Path, chart_paths: Iterable[str]) -> None:
+    """Refuse a chart whose own values are encrypted.
 
     Checking the render is not enough. A template can turn ciphertext into a number, a hash or a
     condition that is always true.
     """
-    if reason := next(_find_in_values(stack, root, chart_paths), None):
+    if reason := next(_find_in_values(root, chart_paths), None):
         raise StepFailed(reason)
 
 
@@ -64,10 +66,10 @@ def check_render(
             raise StepFailed(ciphertext.refusal_reason(manifest.tree, source))
 
 
-def _find_in_values(stack: Stack, root: Path, chart_paths: Iterable[str]) -> Iterator[Reason]:
-    files = [root / stack.path / name for name in stack.options.get("valuesFiles", ())]
-    files += [chart / VALUES_FILE for chart in _with_subcharts(root, chart_paths)]
-    return find_encrypted_files(files, root)
+def _find_in_values(root: Path, chart_paths: Iterable[str]) -> Iterator[Reason]:
+    for chart in _with_subcharts(root, chart_paths):
+        if is_encrypted(chart / VALUES_FILE, root):
+            yield _chart_file_reason(chart / VALUES_FILE, root)
 
 
 def _find_in_chart_files(root: Path, chart_paths: Iterable[str]) -> Iterator[Reason]:
@@ -82,7 +84,17 @@ def _find_in_chart_files(root: Path, chart_paths: Iterable[str]) -> Iterator[Rea
             content = read_if_encrypted(file, root)
             is_refused = sops.is_encrypted_file(content) and ciphertext.is_refused_file(content)
             if is_refused and not _has_sops_kind(content):
-                yield sops.encrypted_file_reason(display_path(file, root))
+                yield _chart_file_reason(file, root)
+
+
+def _chart_file_reason(file: Path, root: Path) -> Reason:
+    name = display_path(file, root)
+    return Reason(
+        "preparation-failed",
+        f"{name} {sops.ENCRYPTED}, and helm reads the files of a chart as they are",
+        "Move its secrets into an encrypted file of options.valuesFiles, which is decrypted.",
+        names={"file": name},
+    )
 
 
 def _with_subcharts(root: Path, chart_paths: Iterable[str]) -> Iterator[Path]:

@@ -4,6 +4,7 @@ With ``--repo``, every helm command would download the repository's index again,
 could get different charts.
 """
 
+import os
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -36,9 +37,8 @@ def pull_charts(
 
 
 def _pull_chart(target: HelmTarget, root: Path, runner: Runner, private: Path) -> Path | Failure:
-    import tempfile  # noqa: PLC0415 - few jobs download a chart
-
-    directory = Path(tempfile.mkdtemp(prefix="pulled-", dir=private))
+    directory = private / f"pulled-{os.urandom(8).hex()}"
+    directory.mkdir(0o700)
     outcome = runner.run(commands.pull_chart(target, root, directory))
     if not succeeded(outcome):
         return Failure(explain_pull_failure(outcome, target))

@@ -1,7 +1,7 @@
 """Reads a stack's values files. Any value may be a secret, so all are masked in the job log."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -25,7 +25,9 @@ _MIN_DIGITS = 6
 _DOCUMENT_SEPARATOR = re.compile(r"^---(?=\s|\Z)", re.MULTILINE)
 
 
-def find_values_to_mask(workplace: Workplace, charts: Mapping[str, Chart]) -> list[str]:
+def find_values_to_mask(
+    workplace: Workplace, charts: Mapping[str, Chart], private_documents: Sequence[Any] = ()
+) -> list[str]:
     """Return the strings and long numbers in the stack's and the local charts' values files.
 
     The names of the release, its namespace and its chart are left out. So are unreadable files.
@@ -39,7 +41,7 @@ def find_values_to_mask(workplace: Workplace, charts: Mapping[str, Chart]) -> li
     if own_chart := next(reversed(list(charts.values())), None):
         public_names.add(own_chart.name)
 
-    values: list[str] = []
+    values = list(_list_maskable_values(list(private_documents)))
     for file in files:
         values += _list_maskable_values(read_documents(file, workplace.root))
     return [MaybeSecret(value) for value in dict.fromkeys(values) if value not in public_names]

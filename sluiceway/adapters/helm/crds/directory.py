@@ -149,7 +149,8 @@ def format_apply_command(
         *_format_render_steps(client, mode),
         f"{_KUBECTL_APPLY}{flags}",
     ]
-    return f"`({' && '.join(steps)})`"
+    hint = " (add the stack's set to helm's flags)" if client.private_values.settings else ""
+    return f"`({' && '.join(steps)})`{hint}"
 
 
 def _format_render_steps(client: HelmClient, mode: RenderMode) -> Iterator[str]:
@@ -171,10 +172,21 @@ def _format_render_steps(client: HelmClient, mode: RenderMode) -> Iterator[str]:
 
     if workplace.stack.path != ".":
         yield f"cd {shlex.quote(workplace.stack.path)}"
-    render = client.commands.trial_render(replace(mode, schemas=True), "--include-crds")
+
+    # The user has no access to our private values files.
+    values_flags = ""
+    for number, name in enumerate(client.target.values_files):
+        if name in client.private_values.decrypted:
+            yield f'sops decrypt {shlex.quote(name)} > "$d"/values-{number}.yaml'
+            values_flags += f' --values="$d"/values-{number}.yaml'
+        else:
+            values_flags += f" {shlex.quote(f'--values={name}')}"
+
+    commands = replace(client.commands, target=replace(client.commands.target, values_files=()))
+    render = commands.trial_render(replace(mode, schemas=True), "--include-crds")
     helm, template, release, _chart, *flags = render.argv
     start = shlex.join([helm, template, release])
-    yield f'{start} {chart_argument} {shlex.join(flags)} --output-dir="$d"'
+    yield f'{start} {chart_argument} {shlex.join(flags)}{values_flags} --output-dir="$d"'
 
 
 def _find_in_repo(client: HelmClient, source: str) -> str:

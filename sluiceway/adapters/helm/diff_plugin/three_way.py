@@ -42,6 +42,7 @@ class PluginDiffs:
     stored: Sequence[ChartManifest] = field(repr=False)
     ignored: IgnoreRules = NO_IGNORE_RULES
     live: ClusterState = field(default_factory=ClusterState, repr=False)
+    with_sides: bool = False
 
 
 class _Evidence(NamedTuple):
@@ -137,6 +138,8 @@ def _find_object_drift(diffs: PluginDiffs, address: str, evidence: _Evidence) ->
         return change
     live_object = diffs.live.get(stored_manifest.ref) if stored_manifest else None
     edits = Edits(live_object or entry.object, drop_nulls(sides.before), drop_nulls(sides.after))
+    if diffs.with_sides:
+        change = replace(change, sides=edits.sides_at_keys(change.changed_keys, "both"))
     return replace(change, edits=edits.at_keys(change.changed_keys, "both"))
 
 

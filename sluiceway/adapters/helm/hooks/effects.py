@@ -36,7 +36,6 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 
 _KINDS_WITH_DATA = {("", "PersistentVolumeClaim"), ("", "PersistentVolume"), ("", "Namespace")}
-_TASK_KINDS = {("batch", "Job"), ("", "Pod")}
 _KNOWN_POLICIES = {BEFORE_HOOK_CREATION, HOOK_SUCCEEDED, HOOK_FAILED}
 
 
@@ -58,6 +57,8 @@ class Hooks:
     last: Release | None = None
     base: Release | None = None
     is_helm_3: bool = False
+    is_uninstall: bool = False
+    """Whether this is the uninstall of ``last``, whose manifests are then in ``rendered``."""
 
     def list_needed_objects(self, target: HelmTarget) -> list[ObjectRef]:
         """List the live objects that ``predict`` needs."""
@@ -74,7 +75,8 @@ class Hooks:
         hooks = self._active_hooks
         live.require_readable(hook.ref for hook in hooks)
         ownership.check_hook_objects(client, hooks, live, self.last)
-        runs = list(self._plan_runs(live))
+        with_sides = client.workplace.wants_values
+        runs = [replace(run, with_sides=with_sides) for run in self._plan_runs(live)]
         _check_leftovers(runs)
         _check_double_creation(runs)
 
@@ -92,6 +94,8 @@ class Hooks:
 
     @property
     def _event(self) -> Event:
+        if self.is_uninstall:
+            return "delete"
         return "install" if self.base is None else "upgrade"
 
     @property
@@ -100,8 +104,10 @@ class Hooks:
 
     def _plan_runs(self, live: ClusterState) -> Iterator["HookRun"]:
         stored_objects = index_plain_objects(self.base.manifests if self.base else ())
-        rendered_objects = index_plain_objects(self.rendered)
-        earlier_hooks = ownership.list_hooks_run_by(self.last) if self.last else set()
+        rendered_objects = {} if self.is_uninstall else index_plain_objects(self.rendered)
+        earlier_hooks = set()
+        if self.last and not self.is_uninstall:
+            earlier_hooks = ownership.list_hooks_run_by(self.last)
 
         live_objects = filter(None, (live.get(stored.ref) for stored in stored_objects.values()))
         plain_object = next(filter(ownership.was_written_by_helm, live_objects), None)
@@ -152,11 +158,11 @@ class HookRun:
     is_also_plain: bool
     """The chart has a plain object with the hook's name."""
     is_server_side: bool
+    with_sides: bool = False
 
     @property
     def is_task(self) -> bool:
-        """Whether creating the object runs something once."""
-        return self.hook.group_kind in _TASK_KINDS
+        return self.hook.is_task
 
     @property
     def leftover(self) -> LiveObject | None:
@@ -260,6 +266,7 @@ class HookRun:
             live=existing,
             is_server_side=lambda: True,
             ignored=NO_IGNORE_RULES.paths_for(existing),
+            with_sides=self.with_sides,
         )
 
 

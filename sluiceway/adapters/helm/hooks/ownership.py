@@ -11,7 +11,7 @@ from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.lookup import ClusterState, revision_ref
 from sluiceway.adapters.helm.manifests import HOOK_ANNOTATION, ChartManifest
-from sluiceway.adapters.helm.release import DEPLOYED, Release, try_read_revision
+from sluiceway.adapters.helm.release import DEPLOYED, UNINSTALLING, Release, try_read_revision
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes.helm_ownership import (
     HELM_MANAGER,
@@ -87,7 +87,7 @@ def find_foreign_objects(
 def list_hooks_run_by(revision: Release) -> set[str]:
     """Return the addresses of a revision's hooks that may have run by the time that it ended."""
     hooks = [manifest for manifest in revision.manifests if manifest.is_hook]
-    if revision.revision == 1:
+    if revision.revision == 1 and revision.state != UNINSTALLING:
         hooks = [hook for hook in hooks if hook.is_applied_on("install")]
     return {hook.address for hook in hooks}
 

@@ -50,6 +50,7 @@ class ObjectApply:
     is_server_side: Callable[[], bool] = dataclasses.field(repr=False)
     """Calling this may run helm, so every condition checks it last."""
     ignored: IgnoredPaths = dataclasses.field(repr=False)
+    with_sides: bool = False
 
     @property
     def is_built_in(self) -> bool:
@@ -151,6 +152,23 @@ class ObjectApply:
         if not was_edited or self.differing_fields:
             return False
         return all(field.live_path in self.declared_paths for field in self._stored_fields)
+
+    @property
+    def overwrites_manual_change(self) -> bool:
+        """Whether the deploy reverts, replaces or removes a value that someone else has set."""
+        if self.reverted_fields or self.conflicting_fields or self.extra_writes or self.wiped_paths:
+            return True
+        # That leaves the edited fields that the chart changes or drops.
+        intact_paths = {field.live_path for field in self._rendered_fields if field.is_equivalent}
+        unchanged = [(field.live_path, field.manifest_value) for field in self._rendered_fields]
+        return any(
+            not field.is_equivalent
+            and without_helm(field.owners)
+            and field.live_path not in intact_paths
+            and field not in self.lingering_fields
+            and (field.live_path, field.manifest_value) not in unchanged
+            for field in self._stored_fields
+        )
 
     def may_be_from_failed_revision(self, field: ManifestField) -> bool:
         """Check for a value that a failed revision may have set, and a patch would not correct."""

@@ -34,7 +34,7 @@ def fields_to_change(
 
     updated = _with_values(live.tree, new_values)
     paths = [*new_values, *object_changes.differing_paths(live, updated)]
-    change = object_changes.update_change(live, updated, paths, shows)
+    change = object_changes.update_change(live, updated, paths, shows, with_sides=apply.with_sides)
 
     manifest_keys = {}
     for path in new_values:

@@ -97,7 +97,7 @@ def forecast_deploy(
     ownership.check_ownership(plain_diffs, live, client.target)
     ownership.check_deleted_namespaces(plain_diffs, live, client.target)
 
-    applies = _pair_with_live_objects(client, plain_diffs, live, method)
+    applies = pair_with_live_objects(client, diffs, live, method)
     try:
         forecast = _build_forecast(plain_diffs, applies, live, client.workplace.shows)
     except UnreadableFields:
@@ -110,8 +110,7 @@ def find_unapplied_fields(
     client: HelmClient, diffs: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
 ) -> tuple[Change, ...]:
     """Return the fields that did not reach the cluster in a deploy that has just succeeded."""
-    plain_diffs = [diff for diff in diffs if not diff.manifest.is_hook]
-    applies = _pair_with_live_objects(client, plain_diffs, live, method)
+    applies = pair_with_live_objects(client, diffs, live, method)
     try:
         return _collect_changes(applies, _select_unapplied_fields)
     except UnreadableFields:
@@ -129,9 +128,10 @@ def _select_unapplied_fields(apply: ObjectApply) -> list[ManifestField]:
     ]
 
 
-def _pair_with_live_objects(
+def pair_with_live_objects(
     client: HelmClient, diffs: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
 ) -> list[ObjectApply]:
+    """Pair each plain object of the chart with the live one, if that exists."""
     return [
         ObjectApply(
             before=diff.before,
@@ -139,9 +139,10 @@ def _pair_with_live_objects(
             live=live_object,
             is_server_side=lambda: method.is_known_server_side(client),
             ignored=client.target.ignored.paths_for(live_object),
+            with_sides=client.workplace.wants_values,
         )
         for diff in diffs
-        if diff.after and (live_object := live.get(diff.after.ref))
+        if diff.after and not diff.after.is_hook and (live_object := live.get(diff.after.ref))
     ]
 
 

@@ -55,10 +55,10 @@ def check_ownership(
         if diff.after is None:
             if not _is_kept(diff, live_object):
                 _check_may_delete(diff.manifest, live_object, target)
-        elif _belongs_to_other_release(live_object, target):
+        elif belongs_to_other_release(live_object, target):
             reason = _other_release_reason(diff, live_object, target, is_installed=is_installed)
             raise StepFailed(reason)
-        elif diff.op == "create" and not _belongs_to_release(live_object, target):
+        elif diff.op == "create" and not belongs_to_release(live_object, target):
             unowned.append(live_object)
 
     if unowned:
@@ -121,7 +121,7 @@ def keep_or_delete_advice(objects: Sequence[LiveObject]) -> str:
 
 
 def _check_may_delete(stored: ChartManifest, live_object: LiveObject, target: HelmTarget) -> None:
-    if _belongs_to_other_release(live_object, target):
+    if belongs_to_other_release(live_object, target):
         release, namespace = owning_release(live_object)
         reason = Reason(
             "preparation-failed",
@@ -132,7 +132,7 @@ def _check_may_delete(stored: ChartManifest, live_object: LiveObject, target: He
         )
         raise StepFailed(reason)
 
-    if manager := _find_new_manager(stored, live_object):
+    if manager := find_new_manager(stored, live_object):
         reason = Reason(
             "preparation-failed",
             f"the chart drops {live_object.address}, which the field manager {manager} has taken "
@@ -143,7 +143,7 @@ def _check_may_delete(stored: ChartManifest, live_object: LiveObject, target: He
         raise StepFailed(reason)
 
 
-def _find_new_manager(stored: ChartManifest, live_object: LiveObject) -> str | None:
+def find_new_manager(stored: ChartManifest, live_object: LiveObject) -> str | None:
     """Return the manager that now applies an object of which helm owns only the metadata.
 
     This is how an object looks after a kubectl stack has taken it over. If it moved the other way,
@@ -167,12 +167,12 @@ def _is_kept(diff: ManifestDiff, live_object: LiveObject) -> bool:
     return has_keep_policy(live_object) and not diff.is_replaced_by_hook
 
 
-def _belongs_to_release(live_object: LiveObject, target: HelmTarget) -> bool:
+def belongs_to_release(live_object: LiveObject, target: HelmTarget) -> bool:
     has_annotations = owning_release(live_object) == (target.release, target.namespace)
     return has_annotations and get_at_path(live_object.tree, MANAGED_BY_PATH) == "Helm"
 
 
-def _belongs_to_other_release(live_object: LiveObject, target: HelmTarget) -> bool:
+def belongs_to_other_release(live_object: LiveObject, target: HelmTarget) -> bool:
     owner = owning_release(live_object)
     has_valid_owner = all(re.fullmatch(NAME, part) for part in owner)
     return has_valid_owner and owner != (target.release, target.namespace)

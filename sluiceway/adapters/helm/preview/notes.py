@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from sluiceway.adapters.errors import StepFailed
+from sluiceway.adapters.helm.chart.private_values import spell_with_exponent
 from sluiceway.adapters.helm.chart.values import read_documents
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import comparable_tree
@@ -42,6 +43,7 @@ def row_notes(client: HelmClient, readings: ReleaseReadings) -> Iterator[str]:
         diff.after.object for diff in readings.diffs if diff.after and not diff.after.is_hook
     )
     yield from _hook_notes(readings)
+    yield from _large_number_notes(client, readings)
 
     changed = {diff.address for diff in readings.diffs if diff.op != "same"}
     revision_dependent = [
@@ -56,6 +58,20 @@ def row_notes(client: HelmClient, readings: ReleaseReadings) -> Iterator[str]:
     if not readings.crds.manifests and all(manifest.is_test_hook for manifest in readings.rendered):
         consequence = "" if readings.base else ": no release is installed"
         yield f"the chart renders no object with these values{consequence}"
+
+
+def _large_number_notes(client: HelmClient, readings: ReleaseReadings) -> Iterator[str]:
+    render = readings.render_outcome.stdout
+    keys = [
+        key
+        for key, setting in sorted(client.workplace.settings.items())
+        if any(text.encode() in render for text in spell_with_exponent(setting.value))
+    ]
+    if keys:
+        yield (
+            f"helm renders the number in {join_names(keys)} with an exponent, as in 1.234567e+06. "
+            "Make it a string, or convert it in the template with `int64`"
+        )
 
 
 def _hook_notes(readings: ReleaseReadings) -> Iterator[str]:
@@ -228,9 +244,14 @@ def dropped_value_notes(client: HelmClient, base: Release, *, is_helm_3: bool) -
 def _read_values_documents(client: HelmClient, *, is_helm_3: bool) -> list[Any]:
     """Return the documents that helm uses. Helm 3 reads only the first one of each file."""
     workplace = client.workplace
+    private = client.private_values
+    files = [file.documents for file in private.files]
+    plain_names = [name for name in client.target.values_files if name not in private.decrypted]
+    files += [read_documents(workplace.directory / name, workplace.root) for name in plain_names]
+
     documents = []
-    for file in client.target.values_files:
-        non_empty = list(filter(None, read_documents(workplace.directory / file, workplace.root)))
+    for file_documents in files:
+        non_empty = list(filter(None, file_documents))
         documents += non_empty[:1] if is_helm_3 else non_empty
     return documents
 

@@ -15,6 +15,7 @@ from sluiceway.adapters.helm.destination import destination_notes
 from sluiceway.adapters.helm.live.forecast import Forecast, forecast_deploy
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.preview.dependents import check_dependents
+from sluiceway.adapters.helm.preview.facts import collect_facts
 from sluiceway.adapters.helm.preview.notes import deploy_notes, row_notes
 from sluiceway.adapters.helm.preview.other_stacks import check_deletes
 from sluiceway.adapters.helm.preview.plan import HelmPlan
@@ -22,7 +23,8 @@ from sluiceway.adapters.helm.preview.readings import ReleaseReadings, read_stack
 from sluiceway.adapters.helm.preview.refusals import check_stored_versions_are_served
 from sluiceway.adapters.helm.preview.release_size import check_release_size
 from sluiceway.adapters.helm.preview.seals import compute_equivalent_seals, compute_seals
-from sluiceway.adapters.helm.release import DEPLOYED, RELEASE_TYPE, UNINSTALLED
+from sluiceway.adapters.helm.release import DEPLOYED, RELEASE_TYPE, UNINSTALLED, release_address
+from sluiceway.adapters.helm.sides import complete_sides, list_inputs
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.digests import cluster_digest
@@ -47,7 +49,7 @@ def preview_stack(workplace: Workplace, *, keep: bool = False) -> HelmPreview:
     """Return what a deploy would change. With ``keep``, include the plan for that deploy."""
     client = HelmClient.for_stack(workplace)
     readings = read_stack(client)
-    if keep:
+    if keep or (workplace.wants_facts and workplace.checks_drift):
         # Even a stack that is in sync needs its live objects now, because a repair may follow.
         readings = with_live_objects(client, readings)
 
@@ -69,6 +71,10 @@ def preview_stack(workplace: Workplace, *, keep: bool = False) -> HelmPreview:
         changes, change_notes = _add_cluster_effects(client, readings, forecast, changes)
         changes = custom_kinds.mark_unchecked(changes)
 
+    facts = None
+    if workplace.wants_facts:
+        facts = collect_facts(client, readings, forecast, changes)
+
     # A deploy that waits reports failed Jobs itself.
     job_notes = () if keep and client.target.wait else readings.jobs.notes
     notes = (
@@ -79,7 +85,7 @@ def preview_stack(workplace: Workplace, *, keep: bool = False) -> HelmPreview:
         *custom_kinds.notes(),
     )
     return HelmPreview(
-        Diff(workplace.stack.id, changes),
+        Diff(workplace.stack.id, complete_sides(client, readings, changes)),
         notes=notes,
         fingerprint=hashlib.sha256(readings.render_outcome.stdout).hexdigest(),
         plan=HelmPlan(readings, changes, forecast, custom_kinds.crds_to_create) if keep else None,
@@ -89,6 +95,8 @@ def preview_stack(workplace: Workplace, *, keep: bool = False) -> HelmPreview:
         hindrance=forecast.blocker if changes else None,
         footprint=_compute_footprint(workplace, readings.rendered),
         running=readings.jobs.running,
+        facts=facts,
+        inputs=list_inputs(client, readings),
         readings=readings,
         forecast=forecast,
         forecast_failure=forecast_failure,
@@ -99,7 +107,8 @@ def _find_code_changes(
     client: HelmClient, readings: ReleaseReadings, custom_kinds: CustomKinds
 ) -> tuple[Change, ...]:
     """Return the differences between the render and the stored release."""
-    changes = list(to_changes(readings.diffs, client.workplace.shows, readings.live.get))
+    shows, with_sides = client.workplace.shows, client.workplace.wants_values
+    changes = list(to_changes(readings.diffs, shows, readings.live.get, with_sides=with_sides))
     changes += [object_changes.create_change(crd.object) for crd in custom_kinds.crds_to_create]
 
     # A failed release needs a deploy even if its manifests are up to date.
@@ -111,7 +120,7 @@ def _find_code_changes(
 def _release_status_change(target: HelmTarget) -> Change:
     name = f"{target.namespace}/{target.release}"
     edit = Edit("change", "status", ("status",))
-    return Change(f"{RELEASE_TYPE}/{name}", RELEASE_TYPE, name, "update", edit.keys, edits=(edit,))
+    return Change(release_address(target), RELEASE_TYPE, name, "update", edit.keys, edits=(edit,))
 
 
 def _check_deploy_can_succeed(

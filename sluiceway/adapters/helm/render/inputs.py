@@ -6,6 +6,7 @@ import zlib
 from collections.abc import Iterator, Sequence
 from io import BytesIO
 from pathlib import Path, PurePosixPath
+from posixpath import normpath
 from typing import NamedTuple
 
 from sluiceway.adapters.helm.chart.charts import CHART_FILE, REQUIREMENTS_FILE, read_dependencies
@@ -77,9 +78,13 @@ def digest_inputs(client: HelmClient) -> str:
 
     The inputs can contain secrets, so the digest must never be shown.
     """
+    # A chart that uses `.Files` is digested whole, and may contain the encrypted values files.
+    stack_path = client.workplace.stack.path
+    encrypted = {normpath(f"{stack_path}/{name}") for name in client.private_values.decrypted}
     chart_digests = sorted(
         [str(path), _digest_file(content, is_values=path.name == VALUES_FILE)]
         for path, content in _read_chart_files(client)
+        if str(path) not in encrypted
     )
     values_digests = [
         _digest_file(file.content, is_values=True) for file in _read_values_files(client)
@@ -128,8 +133,14 @@ def _read_all_inputs(client: HelmClient) -> list[_InputFile]:
 def _read_values_files(client: HelmClient) -> Iterator[_InputFile]:
     workplace = client.workplace
     for name in client.target.values_files:
-        content = _read_file(workplace.directory / name, workplace.root)
-        yield _InputFile(PurePosixPath(name), content)
+        # The plain text counts, so that encrypting a file again changes no digest.
+        if decrypted := client.private_values.decrypted.get(name):
+            yield _InputFile(PurePosixPath(name), decrypted.content)
+        else:
+            content = _read_file(workplace.directory / name, workplace.root)
+            yield _InputFile(PurePosixPath(name), content)
+    if settings := client.private_values.settings:
+        yield _InputFile(PurePosixPath(settings.path.name), settings.content)
 
 
 def _read_chart_files(client: HelmClient) -> Iterator[_InputFile]:

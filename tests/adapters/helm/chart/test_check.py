@@ -19,25 +19,31 @@ def root(tmp_path: Path) -> Path:
     return root
 
 
-def told(root: Path, **options: Any) -> list[str]:
+def list_problems(root: Path, **options: Any) -> list[str]:
     stack = Stack("web", "web", "helm", options)
     return [
         f"{problem.file or ''}:{problem.line} {problem.key}: {problem.problem}"
-        for problem in check.check_files(stack, root)
+        for problem in (*check.check_files(stack, root), *check.find_missing_values_files(stack, root))
     ]
 
 
 def test_valid_chart_and_values_files_have_no_problems(root: Path) -> None:
     (root / "web/values.yaml").write_text("a: 1\n")
     (root / "common.yaml").write_text("a: 1\n")
-    assert told(root, chart="./", valuesFiles=["values.yaml", "../common.yaml", "./../web/values.yaml"]) == []
-    assert told(root, chart="../charts/api") == []
-    assert told(root, chart=".") == []
+    assert list_problems(root, chart="./", valuesFiles=["values.yaml", "../common.yaml", "./../web/values.yaml"]) == []
+    assert list_problems(root, chart="../charts/api") == []
+    assert list_problems(root, chart=".") == []
+
+
+def test_missing_values_file_stops_only_the_stacks_own_preview(root: Path) -> None:
+    stack = Stack("web", "web", "helm", {"chart": "./", "valuesFiles": ["gone.yaml"]})
+    assert check.check_files(stack, root) == []
+    assert [problem.fails_preview for problem in check.find_missing_values_files(stack, root)] == [True]
 
 
 def test_missing_chart_option_is_skipped(root: Path) -> None:
-    assert told(root) == []
-    assert told(root, valuesFiles=["gone.yaml"]) == [
+    assert list_problems(root) == []
+    assert list_problems(root, valuesFiles=["gone.yaml"]) == [
         ":0 options.valuesFiles[0]: there is no such file: fix the path, or create the file"
     ]
 
@@ -73,13 +79,15 @@ def test_path_that_is_not_a_chart_in_the_repo_is_reported(root: Path, chart: str
     (web / "dangling/Chart.yaml").symlink_to("gone")
     (web / "foreign/Chart.yaml").symlink_to("../../../outside/Chart.yaml")
     os.mkfifo(web / "pipe/Chart.yaml")
-    assert told(root, chart=chart) == [f":0 options.chart: {expected}"]
+    assert list_problems(root, chart=chart) == [f":0 options.chart: {expected}"]
 
 
 def test_chart_yml_is_not_accepted_for_chart_yaml(root: Path) -> None:
     (root / "web/other").mkdir()
     (root / "web/other/Chart.yml").touch()
-    assert told(root, chart="./other") == [":0 options.chart: has no Chart.yaml: name the directory of a chart"]
+    assert list_problems(root, chart="./other") == [
+        ":0 options.chart: has no Chart.yaml: name the directory of a chart"
+    ]
 
 
 @pytest.mark.parametrize(
@@ -111,10 +119,10 @@ def test_chart_yml_is_not_accepted_for_chart_yaml(root: Path) -> None:
 )
 def test_invalid_file_content_is_reported_with_its_line(root: Path, content: bytes, line: int, expected: str) -> None:
     (root / "web/Chart.yaml").write_bytes(content)
-    assert told(root, chart="./") == [f"web/Chart.yaml:{line} options.chart: {expected}"]
+    assert list_problems(root, chart="./") == [f"web/Chart.yaml:{line} options.chart: {expected}"]
     (root / "values").mkdir()
     (root / "values/prod.yaml").write_bytes(content)
-    assert told(root, valuesFiles=["../web/../values/prod.yaml"]) == [
+    assert list_problems(root, valuesFiles=["../web/../values/prod.yaml"]) == [
         f"values/prod.yaml:{line} options.valuesFiles[0]: {expected}"
     ]
 
@@ -126,12 +134,12 @@ def test_invalid_file_content_is_reported_with_its_line(root: Path, content: byt
 )
 def test_empty_values_file_is_accepted(root: Path, content: bytes) -> None:
     (root / "web/values.yaml").write_bytes(content)
-    assert told(root, valuesFiles=["values.yaml"]) == []
+    assert list_problems(root, valuesFiles=["values.yaml"]) == []
 
 
 def test_second_values_document_is_not_checked(root: Path) -> None:
     (root / "web/values.yaml").write_text("a: 1\n---\nb: [\n")  # Helm 3 never reads it, Helm 4 refuses it
-    assert told(root, valuesFiles=["values.yaml"]) == []
+    assert list_problems(root, valuesFiles=["values.yaml"]) == []
 
 
 @pytest.mark.parametrize(
@@ -156,13 +164,13 @@ def test_path_that_is_not_a_values_file_in_the_repo_is_reported(root: Path, file
     (web / "linked.yaml").symlink_to("../../outside/values.yaml")
     (web / "linked").symlink_to("../../outside")
     (web / "values.yaml").write_text("a: 1\n")
-    assert told(root, valuesFiles=["values.yaml", file]) == [f":0 options.valuesFiles[1]: {expected}"]
+    assert list_problems(root, valuesFiles=["values.yaml", file]) == [f":0 options.valuesFiles[1]: {expected}"]
 
 
 def test_linked_values_file_is_checked_at_its_target(root: Path) -> None:
     (root / "common.yaml").write_text("- a\n")
     (root / "web/values.yaml").symlink_to("../common.yaml")
-    assert told(root, valuesFiles=["values.yaml"]) == [
+    assert list_problems(root, valuesFiles=["values.yaml"]) == [
         "common.yaml:1 options.valuesFiles[0]: is not a mapping: write keys with their values"
     ]
 
@@ -174,7 +182,7 @@ def test_permission_error_is_reported(root: Path, monkeypatch: pytest.MonkeyPatc
     (root / "web/values.yaml").touch()
     monkeypatch.setattr(Path, "open", denied)  # a test may run as root, whom no mode keeps out
     expected = "can't be read (Permission denied): check its path and permissions"
-    assert told(root, chart="./", valuesFiles=["values.yaml"]) == [
+    assert list_problems(root, chart="./", valuesFiles=["values.yaml"]) == [
         f":0 options.chart: Chart.yaml {expected}",
         f":0 options.valuesFiles[0]: {expected}",
     ]
@@ -184,15 +192,15 @@ def test_permission_error_is_reported(root: Path, monkeypatch: pytest.MonkeyPatc
 def test_local_path_shadowing_a_remote_chart_is_reported(root: Path, there: str) -> None:
     (root / "web/charts").mkdir()
     (root / "web/charts/redis").mkdir() if there == "directory" else (root / "web/charts/redis").touch()
-    (problem,) = told(root, chart="charts/redis", version="1.2.3")
+    (problem,) = list_problems(root, chart="charts/redis", version="1.2.3")
     assert problem == (
         ":0 options.chart: charts/redis also exists in the stack's directory, and helm would use that: write "
         "`./charts/redis` without a version, or rename it"
     )
-    assert told(root, chart="bitnami/redis", version="1.2.3") == []
+    assert list_problems(root, chart="bitnami/redis", version="1.2.3") == []
 
 
 def test_local_path_shadowing_an_oci_chart_is_reported(root: Path) -> None:
-    assert told(root, chart="oci://host/redis", version="1.2.3") == []
+    assert list_problems(root, chart="oci://host/redis", version="1.2.3") == []
     (root / "web/oci:/host/redis").mkdir(parents=True)  # helm v3.18.0 and v4.3.0 take it for the chart
-    assert len(told(root, chart="oci://host/redis", version="1.2.3")) == 1
+    assert len(list_problems(root, chart="oci://host/redis", version="1.2.3")) == 1
