@@ -135,6 +135,23 @@ def mistyped_fields(custom: LiveObject, definition: LiveObject, api_version: str
     return paths
 
 
+def forbidden_nulls(custom: LiveObject, definition: LiveObject) -> list[Path]:
+    """Return the nulls that a server-side apply refuses: in typed fields without a default."""
+    paths = []
+    root_schema = served_schemas(definition).get(custom.api_version)
+    for path, value, schema in _walk_object(custom, root_schema):
+        if not schema or path[:1] == ("status",):
+            continue
+        properties = as_mapping(schema.get("properties"))
+        for key, child in as_mapping(value).items():
+            if child is not None or (not path and key in (*_IMPLICIT_FIELDS, "status")):
+                continue
+            rules = as_mapping(properties.get(key, schema.get("additionalProperties")))
+            if rules.get("type") and not rules.get("nullable") and "default" not in rules:
+                paths.append((*path, key))
+    return paths
+
+
 class _SchemaNode(NamedTuple):
     """A node of a custom object. ``schema`` is None if the field needs a schema and has none."""
 

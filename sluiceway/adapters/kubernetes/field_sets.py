@@ -162,4 +162,5 @@ def _locate_elements(fields: Tree, items: list[Any]) -> dict[str, int]:
 
 def _count_merge_keys(element: str, item_fields: Tree, item: Any) -> int:
     """Count the merge keys that both the field set and the manifest have for one item."""
-    return sum(f"f:{name}" in item_fields and name in item for name, _ in element_key(element))
+    key_names = [name for name, _ in element_key(element)]
+    return sum(f"f:{name}" in item_fields and name in as_mapping(item) for name in key_names)

@@ -45,9 +45,9 @@ def definition(scope="Namespaced", spec=None):
         ),
     ]
 )
-def test_dependencies_of_an_object_within_its_set_are_found(one, scope, needed):
+def test_dependencies_of_an_object_within_its_set_are_found(subject, scope, needed):
     others = [manifest("Namespace", "shop"), manifest("ServiceAccount", "a"), manifest("Role", "r", f"{RBAC}/v1", "x")]
-    assert list(Dependencies([one, definition(scope), *others], "shop").required_by(one)) == needed
+    assert list(Dependencies([subject, definition(scope), *others], "shop").required_by(subject)) == needed
 
 
 def test_reordered_manifests_keep_their_text():
@@ -62,11 +62,12 @@ def test_reordered_manifests_keep_their_text():
     ]
 
 
+KEEPS_UNKNOWN = {"x-kubernetes-preserve-unknown-fields": True, "additionalProperties": None}
 SET = {"x-kubernetes-list-type": "set"}
 
 
 @pytest.mark.parametrize(
-    ("schema", "live", "held", "stated", "after"),
+    ("schema", "live", "field_sets", "declared", "after"),
     [
         ({}, {"a": 1, "b": 2}, ({"f:a": {}}, {"f:b": {}}), {"c": 3}, {"b": 2, "c": 3}),
         ({}, {"a": 1}, ({"f:a": {}}, {"f:a": {}}), {"c": 3}, {"a": 1, "c": 3}),
@@ -82,9 +83,11 @@ SET = {"x-kubernetes-list-type": "set"}
         ),
         ({}, [1, 2], ({}, {}), [3], [3]),
         (SET, [1, 2, 3], ({"v:1": {}, "v:3": {}}, {"v:2": {}}), [1, 4], [1, 2, 4]),
+        ({"properties": {"a": {"default": 5}}}, {"a": 1}, ({"f:a": {}}, {".": {}}), {"a": None}, {"a": 5}),
+        (KEEPS_UNKNOWN, {"a": {"b": 1}}, ({".": {}}, {".": {}}), {"a": {"b": None}}, {"a": {"b": None}}),
     ],
     ids=[
-        "theirs stays",
+        "another owner's stays",
         "shared stays",
         "emptied goes",
         "a default",
@@ -92,14 +95,16 @@ SET = {"x-kubernetes-list-type": "set"}
         "undeclared goes",
         "an atomic list",
         "a set",
+        "null becomes the default",
+        "an undeclared null stays",
     ],
 )
-def test_forecast_predicts_the_applied_spec(schema, live, held, stated, after):
+def test_forecast_predicts_the_applied_spec(schema, live, field_sets, declared, after):
     entries = [
         {"manager": manager, "operation": "Apply", "fieldsV1": {"f:spec": fields}}
-        for manager, fields in zip(("kubectl", "operator"), held, strict=True)
+        for manager, fields in zip(("kubectl", "operator"), field_sets, strict=True)
     ]
-    gear = manifest("Gear", "g", "example.com/v1", spec=stated)
+    gear = manifest("Gear", "g", "example.com/v1", spec=declared)
     before = LiveObject({**gear.tree, "metadata": {"name": "g", "managedFields": entries}, "spec": live})
 
     assert is_same_tree(
@@ -115,18 +120,19 @@ def test_forecast_predicts_the_applied_spec(schema, live, held, stated, after):
         ({"a": 1}, {"a": 2.0, "gone": 1}, "None", None),
         ({"c": 1}, {}, "None", "has the field spec.c"),
         ({"a": True}, {}, "None", "a different type in spec.a"),
+        ({"a": None, "b": None}, {"a": 1}, "None", "sets spec.a to null"),
         ({"b": 1}, {}, "None", "would lose spec.b"),
         ({"a": 1}, {"a": "1"}, "None", "spec.a in the cluster with the old type"),
         ({"b": 1}, {"a": "1"}, "Webhook", "last written as example.com/v0"),
     ]
 )
-def test_schema_errors_that_staging_cannot_fix_are_reported(stated, live, strategy, said):
+def test_schema_errors_that_staging_cannot_fix_are_reported(declared, live, strategy, message):
     kind = definition(spec={"properties": {"a": {"type": "integer"}, "b": {}}}).tree
     (stored,) = definition(spec={"properties": {"a": {}}}).tree["spec"]["versions"]
     kind["spec"]["versions"].append({**stored, "name": "v2", "storage": True})
     kind["spec"]["conversion"] = {"strategy": strategy}
-    there = LiveObject({"metadata": {"managedFields": [{"apiVersion": "example.com/v0"}]}, "spec": live})
+    live_object = LiveObject({"metadata": {"managedFields": [{"apiVersion": "example.com/v0"}]}, "spec": live})
 
-    reason = find_schema_error(manifest("Gear", "g", "example.com/v1", spec=stated), there, LiveObject(kind))
+    reason = find_schema_error(manifest("Gear", "g", "example.com/v1", spec=declared), live_object, LiveObject(kind))
 
-    assert said in reason.what if said else reason is None
+    assert message in reason.what if message else reason is None

@@ -36,6 +36,10 @@ from sluiceway.model.trees import MISSING, Float, is_same_tree, remove_paths
 
 _LIST_TYPE = "x-kubernetes-list-type"
 _LIST_KEYS = "x-kubernetes-list-map-keys"
+_KEEPS_UNKNOWN = "x-kubernetes-preserve-unknown-fields"
+
+_ANYTHING: Tree = {_KEEPS_UNKNOWN: True, "nullable": True}
+"""The schema of a field that is kept although it is not declared. The server stores its nulls."""
 
 _METADATA_SCHEMA = {
     "properties": {
@@ -137,12 +141,15 @@ def _merge(live: Any, declared: Any, schema: Tree) -> Any:
 
 def _merge_maps(live: Tree, declared: Tree, schema: Tree) -> Tree:
     properties = as_mapping(schema.get("properties"))
+    other_schema: Tree = _ANYTHING if schema.get(_KEEPS_UNKNOWN) else {}
+    other_schema = as_mapping(schema.get("additionalProperties")) or other_schema
     merged = dict(live)
     for key, value in declared.items():
-        child_schema = as_mapping(properties.get(key, schema.get("additionalProperties")))
+        child_schema = as_mapping(properties.get(key, other_schema))
         if value is not None or child_schema.get("nullable"):
             merged[key] = _merge(live.get(key), value, child_schema)
         elif not isinstance(live.get(key), dict):
+            # A default takes its place below. Without one, `validation` has refused the object.
             merged.pop(key, None)
 
     for key, child_schema in properties.items():

@@ -15,13 +15,16 @@ from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
+from sluiceway.model.trees import get_at_path
 
 
 def find_schema_error(
     manifest: Manifest, live: LiveObject | None, definition: LiveObject
 ) -> Reason | None:
     """Check a manifest and its live object against the CRD that the set brings for them."""
-    if error := _find_manifest_error(manifest, definition):
+    if error := _find_manifest_error(manifest, definition) or _find_null(
+        manifest, live, definition
+    ):
         return error
     if crd.has_conversion_webhook(definition):
         return _find_dropped_version(manifest, live, definition) if live else None
@@ -107,6 +110,22 @@ def _find_manifest_error(manifest: Manifest, definition: LiveObject) -> Reason |
         next_step = ERRORS["wrong-type-of-field"].format_next_step()
         return _manifest_error(manifest, problem, next_step, field=fields)
     return None
+
+
+def _find_null(
+    manifest: Manifest, live: LiveObject | None, definition: LiveObject
+) -> Reason | None:
+    """Refuse a null that the server would. It is no removal, but a map can survive the merge."""
+    paths = [
+        path
+        for path in crd.forbidden_nulls(LiveObject(manifest.tree), definition)
+        if live is None or not isinstance(get_at_path(live.tree, path), dict)
+    ]
+    if not paths:
+        return None
+    fields = _format_paths(paths)
+    problem = f"sets {fields} to null, which its CustomResourceDefinition in this stack forbids"
+    return _manifest_error(manifest, problem, "To remove a field, leave it out.", field=fields)
 
 
 def _find_dropped_version(

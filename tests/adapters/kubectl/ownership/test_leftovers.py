@@ -108,3 +108,11 @@ def test_items_are_named_as_on_a_row() -> None:
     unheld, unstated = find_leftovers([Pair(manifest(env=[{"name": "B"}]), now)], OWN, set()).fixed_by_deploy
     assert "does not own env[B] yet" in unheld
     assert "still owns env[A]," in unstated
+
+
+def test_a_scalar_in_a_keyed_list_is_compared_without_an_error():
+    fields = {"f:items": {'k:{"name":"a"}': {".": {}, "f:name": {}}}}
+
+    comparison = compare_ownership({"items": [5]}, fields, {"items": [{"name": "a"}]}, built_in=False)
+
+    assert comparison.undeclared == [("items", 0, "name")]
