@@ -77,7 +77,7 @@ class Edits:
         return tuple(edits)
 
     def all_sides(self) -> tuple[FieldSides, ...]:
-        """Return the values of every edit, in the same order and with the same paths."""
+        """Return the values of every edit. A list of scalars has one side for all its edits."""
         return self._build_sides(self._differences)
 
     def sides_at_keys(self, keys: Iterable[str], index_base: IndexBase) -> tuple[FieldSides, ...]:

@@ -84,8 +84,7 @@ def update_change(
     )
     if not with_sides:
         return change
-    edited_paths = {edit.path for edit in change.edits}
-    sides = tuple(side for side in edits.all_sides() if write_path(side.path) in edited_paths)
+    sides = tuple(side for side in edits.all_sides() if side.path not in DERIVED_ANNOTATIONS)
     return replace(change, sides=sides)
 
 

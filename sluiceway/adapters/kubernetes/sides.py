@@ -5,6 +5,7 @@ Only what is secret by kind is marked here: the data of a Secret. The runtime fi
 
 import re
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from typing import Any
 
 from sluiceway.adapters.kubernetes.objects import (
@@ -61,11 +62,38 @@ class SideBuilder:
         self._has_reference_by_path: dict[Path, bool] = {}
 
     def build(self, differences: Sequence[Difference]) -> tuple[FieldSides, ...]:
-        return tuple(
-            self._build_one(difference)
-            for difference in differences
-            if LAST_APPLIED not in difference.subject.path
-        )
+        sides: list[FieldSides] = []
+        positions_of_lists: dict[Path, int] = {}
+        for difference in differences:
+            if LAST_APPLIED in difference.subject.path:
+                continue
+            whole_list = self._widen_to_list(difference)
+            if whole_list is None:
+                sides.append(self._build_one(difference))
+                continue
+
+            position = positions_of_lists.setdefault(whole_list.new.path, len(sides))
+            if position == len(sides):
+                sides.append(self._build_one(whole_list))
+            if self._may_have_moved_to_secret(difference):
+                sides[position] = replace(sides[position], is_next_to_secret=True)
+        return tuple(sides)
+
+    def _widen_to_list(self, difference: Difference) -> Difference | None:
+        """Return the whole list for a scalar item, whose neighbour may be ``--password``."""
+        subject = difference.subject
+        if difference.op == "reorder":
+            return None if isinstance(subject.node[0], dict | list) else difference
+        if not isinstance(subject.path[-1], int) or isinstance(subject.node, dict | list):
+            return None
+
+        def list_side(tree: Any, side: Side) -> Side:
+            length = len(subject.path) - 1
+            path = side.path[:length]
+            return Side(get_at_path(tree, path), path, side.named_path[:length])
+
+        old, new = list_side(self._before, difference.old), list_side(self._after, difference.new)
+        return Difference("change", old, new)
 
     def _build_one(self, difference: Difference) -> FieldSides:
         path = difference.subject.named_path

@@ -105,3 +105,13 @@ def test_drift_has_only_the_sides_of_its_keys():
 
     assert change.sides is None
     assert (side.before, side.after) == ("hand", "code")
+
+
+def test_a_list_of_scalars_is_one_side_with_all_its_items():
+    before, after = ["--password", "old", "-v", "1"], ["--password", "new", "-v", "2"]
+
+    sides = sides_of(pod(args=before), pod(args=after))
+
+    assert {path: (side.before, side.after) for path, side in sides.items()} == {
+        "spec.containers[web].args": (before, after)
+    }
