@@ -152,6 +152,11 @@ def kustomization(text: str, content: str) -> dict[str, str]:
 def test_check_names_the_encrypted_file_and_stops_no_other_stack(
     tmp_path: Path, tool: str, options: dict[str, Any], files: dict[str, str], refused: str | None
 ) -> None:
+    if tool == "kubectl":
+        write(tmp_path / "app", files)
+        assert find_adapter(tool).warnings(Stack("app", "app", tool, options), tmp_path, {}) == []
+        # Only a file that sops can't decrypt is reported.
+        files = {name: FILES.get(text, text).replace("lastmodified", "other") for name, text in files.items()}
     write(tmp_path / "app", files)
     adapter: Any = find_adapter(tool)
     stack = Stack(
@@ -175,9 +180,8 @@ def test_init_proposes_stacks_with_encrypted_files(tmp_path: Path) -> None:
     proposals = [proposal for _tool, proposal in propose_stacks(tmp_path)]
     assert {proposal.path: "SOPS" in proposal.unsure for proposal in proposals if not proposal.left_out} == {
         "chart": False,
+        "generated": False,
         "operator": False,
         "plain": False,
     }
-    assert [proposal.path for proposal in proposals if "SOPS" in proposal.left_out] == [
-        "generated",
-    ]
+    assert [proposal.path for proposal in proposals if "SOPS" in proposal.left_out] == []

@@ -74,6 +74,12 @@ class KubectlAdapter(BuiltInAdapter):
             return retry_while_webhook_is_down(place, lambda: preview_stack(place, keep=True))
         return preview_stack(place, keep=keep)
 
+    @returns_failure
+    def preview_destroy(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
+        from sluiceway.adapters.kubectl.destroy.preview import preview_destroy
+
+        return preview_destroy(place, keep=keep)
+
     def drift(self, place: Workplace, preview: Preview) -> DriftFound | CannotCheck | Failure:  # noqa: ARG002
         """Return the drift that the preview found. See ``ownership/drift.py``."""
         return preview.drift
@@ -94,8 +100,11 @@ class KubectlAdapter(BuiltInAdapter):
     ) -> Deployed | Failure:
         """Deploy ``plan``. A repair is no different: the plan says whether to force conflicts."""
         from sluiceway.adapters.kubectl.deploy.deploy import deploy_plan
-        from sluiceway.adapters.kubectl.plan import KubectlPlan
+        from sluiceway.adapters.kubectl.destroy.deploy import deploy_destroy
+        from sluiceway.adapters.kubectl.plan import DestroyPlan, KubectlPlan
 
+        if isinstance(plan, DestroyPlan):
+            return deploy_destroy(place, plan)
         return deploy_plan(place, expect_type(plan, KubectlPlan))
 
     @returns_failure
@@ -120,6 +129,15 @@ class KubectlAdapter(BuiltInAdapter):
         directory = working_directory(stack, root)
         return kubeconfig.find_destination(stack.options.get("context"), environment, directory)
 
+    def store(
+        self,
+        stack: Stack,
+        root: Path,  # noqa: ARG002
+        environment: Mapping[str, str],  # noqa: ARG002
+    ) -> str | None:
+        """Name the inventory. Its name is derived from the id, so no other stack can have it."""
+        return f"inventory of {stack.id}" if stack.options.get("prune") else ""
+
     # Checking a stack's configuration
 
     def options(self) -> Any:
@@ -128,10 +146,20 @@ class KubectlAdapter(BuiltInAdapter):
         return KubectlOptions
 
     def check_files(self, stack: Stack, root: Path) -> list[FileProblem]:
-        return check_directory_stack(stack, root)
+        return [] if stack.destroy else check_directory_stack(stack, root)
 
     def check_path(self, stack: Stack, root: Path) -> list[FileProblem]:
-        return check_file_stack(stack, root)
+        return [] if stack.destroy else check_file_stack(stack, root)
+
+    def check_settings(self, stack: Stack, root: Path) -> list[FileProblem]:  # noqa: ARG002
+        from sluiceway.adapters.kubectl.manifests.placeholders import is_valid_name
+
+        problem = (
+            "is not the name of a placeholder such as `${IMAGE_TAG}`: use letters, digits and `_`, "
+            "and no digit first"
+        )
+        keys = [setting.key for setting in stack.settings]
+        return [FileProblem(key, problem) for key in keys if not is_valid_name(key)]
 
     def is_stack_directory(self, directory: Path, options: Mapping[str, Any]) -> bool:
         from sluiceway.adapters.kubectl.manifests.stack_directories import is_stack_directory
@@ -144,12 +172,15 @@ class KubectlAdapter(BuiltInAdapter):
         root: Path,
         environment: Mapping[str, str],  # noqa: ARG002
     ) -> list[FileProblem]:
-        """Warn of the files with SOPS ciphertext that the stack would deploy."""
+        """Warn of what would fail a preview: lasting ciphertext, or a destroy without prune."""
         from sluiceway.adapters.encrypted_files import as_check_problems
         from sluiceway.adapters.kubectl.manifests.encrypted import find_encrypted_inputs
 
-        recursive = KubectlTarget.from_stack(stack).recursive
-        reasons = find_encrypted_inputs(root / stack.path, root, recursive=recursive)
+        target = KubectlTarget.from_stack(stack)
+        if stack.destroy:
+            problem = "needs the inventory that `prune: true` keeps: deploy once with that first"
+            return [] if target.prune else [FileProblem("destroy", problem, fails_preview=True)]
+        reasons = find_encrypted_inputs(root / stack.path, root, recursive=target.recursive)
         return as_check_problems(reasons)
 
     def reads(self, stack: Stack, root: Path) -> tuple[str, ...]:
@@ -166,6 +197,14 @@ class KubectlAdapter(BuiltInAdapter):
 
     def usual_values(self) -> Sequence[str]:
         return COMMON_PATHS
+
+    def usual_protections(self, root: Path, paths: tuple[str, ...]) -> tuple[str, ...]:  # noqa: ARG002
+        return (
+            "PersistentVolumeClaim",
+            "PersistentVolume",
+            "Namespace",
+            "CustomResourceDefinition",
+        )
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
         from sluiceway.adapters.kubernetes.job_steps import cluster_job_steps

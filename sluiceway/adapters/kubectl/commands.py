@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from sluiceway.adapters.kubectl.private_files import (
+    DELETE_FILE,
     KEY_FILE,
     NAMES_FILE,
     PATCH_FILE,
@@ -229,6 +230,18 @@ class Commands:
         command = self._command("get", *self.target.context_flags(), f"--raw=/apis/{api_path}")
         return replace(command, answers=frozenset({NOT_SERVED_ERROR}))
 
+    # Reads for what a delete takes along
+
+    def list_namespaced_resources(self) -> Command:
+        flags = ("--namespaced=true", "--verbs=list,delete", "--no-headers")
+        return self._quiet_command("api-resources", *self.target.context_flags(), *flags)
+
+    def list_contents(self, resources: Iterable[str], namespace: str | None) -> Command:
+        """Like ``list_status``, but quiet, and without an option that could hide an error."""
+        scope = f"--namespace={namespace}" if namespace else "--all-namespaces"
+        flags = (*self.target.context_flags(), scope, "--output=json")
+        return self._quiet_command("get", ",".join(resources), *flags)
+
     # Commands that change the cluster
 
     def apply(self) -> Command:
@@ -246,6 +259,11 @@ class Commands:
         """Delete the objects of the prune file. See ``_prune_flags`` for ``own_namespaces``."""
         flags = (*self._prune_flags(own_namespaces), "--ignore-not-found")
         return replace(self._command("delete", *flags, *self._file_flags(PRUNE_FILE)), writes=True)
+
+    def delete_within(self, seconds: int) -> Command:
+        """Delete the objects of the delete file, and wait at most so long until they are gone."""
+        flags = (*self.target.context_flags(), "--ignore-not-found", f"--timeout={seconds}s")
+        return replace(self._command("delete", *flags, *self._file_flags(DELETE_FILE)), writes=True)
 
     # Helpers
 

@@ -20,6 +20,8 @@ FieldManager = Annotated[
     ),
 ]
 
+ReplaceableKind = Annotated[str, text_of("Job", "`Job`, the only kind that is safe to replace")]
+
 _LABEL_NAME = r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?"
 """The syntax of a label's value, and of the part of a key after the slash."""
 
@@ -107,6 +109,13 @@ class KubectlOptions(Options):
         description=(
             "After applying, wait until the workloads are running, and only then prune. The wait "
             "ends after `deployTimeout`, or after 10 minutes if that is not set."
+        ),
+    )
+    replace: list[ReplaceableKind] = Field(
+        default=[],
+        description=(
+            "Kinds whose objects are deleted and created again if an immutable field changes. Only "
+            "`Job` is accepted."
         ),
     )
     inventory_labels: Maybe[dict[MetadataKey, LabelValue]] = Field(

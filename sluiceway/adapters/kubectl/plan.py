@@ -1,12 +1,13 @@
-"""The plan that a preview saves for the deploy."""
+"""The plans that a preview saves for the deploy."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Self
 
 from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.adapters.kubectl.private_files import PRUNE_FILE, SET_FILE
+from sluiceway.adapters.kubectl.pruning.planning import Pruning
 from sluiceway.adapters.kubectl.saved_set import SavedSet
 from sluiceway.adapters.kubectl.stages.split import Split
 
@@ -37,9 +38,36 @@ class KubectlPlan:
     def __exit__(self, *_error: object) -> None:
         self.saved.kubectl.files.remove_set()
 
+    @property
+    def replaced_pairs(self) -> list[Pair]:
+        return [pair for pair in self.pairs if pair.is_replaced]
+
+    def without_old_jobs(self) -> "KubectlPlan":
+        """Return the plan as it is once the replaced Jobs are deleted: it creates them."""
+        pairs = [
+            replace(pair, live=None, created=pair.diff.merged)
+            if pair.diff and pair.is_replaced
+            else pair
+            for pair in self.pairs
+        ]
+        return replace(self, pairs=tuple(pairs))
+
     def are_files_unchanged(self) -> bool:
         """Check whether the set and the prune file still contain what the preview wrote."""
         files = self.saved.kubectl.files
         if not files.has_digest(SET_FILE, self.saved.digest):
             return False
         return self.prune_digest is None or files.has_digest(PRUNE_FILE, self.prune_digest)
+
+
+@dataclass(frozen=True, slots=True)
+class DestroyPlan:
+    """The inventory and the objects that a destroy deletes. It has no files."""
+
+    pruning: Pruning
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_error: object) -> None:
+        pass

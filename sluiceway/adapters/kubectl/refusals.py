@@ -38,6 +38,9 @@ def explain_diff_error(
         return _identify_by_dry_run(kubectl, reason)
     if reason.id in ("invalid", "default-kept"):
         return replace(reason, next_step=_advise_on_invalid_object(kubectl, reason, live_objects))
+    if reason.detail == "immutable-field" and reason.names.get("kind") == "Job":
+        advice = "To have the deploy do that, set the option `replace: [Job]`."
+        return replace(reason, next_step=f"{reason.next_step} {advice}")
     return reason
 
 

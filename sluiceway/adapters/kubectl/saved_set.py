@@ -4,7 +4,9 @@ It contains the rendered manifests and, if the stack prunes, the new inventory. 
 ``ignoreDifferences``, some manifests are first rewritten to leave the ignored fields alone.
 """
 
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
+from typing import TypeVar
 
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
@@ -12,6 +14,7 @@ from sluiceway.adapters.kubectl.cluster.live_objects import read_by_name
 from sluiceway.adapters.kubectl.cluster.readings import Pair, pair_with_live
 from sluiceway.adapters.kubectl.manifests.manifest import MAX_SET_BYTES, Manifest
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered, render
+from sluiceway.adapters.kubectl.manifests.sources import SourceReader
 from sluiceway.adapters.kubectl.manifests.subsets import join_manifests
 from sluiceway.adapters.kubectl.private_files import SET_FILE
 from sluiceway.adapters.kubectl.pruning.inventory import build_inventory_manifest
@@ -25,8 +28,12 @@ from sluiceway.adapters.kubernetes.ignore_differences.live_values import (
     at_risk_in_apply,
     keep_ignored,
 )
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping
 from sluiceway.model.trees import is_same_tree
+
+_Result = TypeVar("_Result")
+
+_UNKNOWN_SOPS_FIELD = ".sops: field not declared in schema"
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,9 +70,29 @@ class SavedSet:
         return replace(self, kubectl=kubectl, digest=digest)
 
 
-def save_set(kubectl: Kubectl) -> SavedSet:
-    """Render the stack, add the inventory if it prunes, and write the set."""
-    rendered = render(kubectl.workplace, kubectl.commands)
+def run_with_set(kubectl: Kubectl, action: Callable[[SavedSet], _Result]) -> _Result:
+    """Write the set, and pass it to ``action``.
+
+    An encrypted custom object first stays encrypted, because its operator may decrypt it. If the
+    cluster then says that its kind has no field ``sops``, it is decrypted for a second attempt.
+    """
+    workplace = kubectl.workplace
+    rendered = render(workplace, kubectl.commands)
+    if not any("lastmodified" in as_mapping(item.tree.get("sops")) for item in rendered.manifests):
+        return action(_save_set(kubectl, rendered))
+
+    quiet_commands = replace(kubectl.commands, expected_errors=(_UNKNOWN_SOPS_FIELD,))
+    try:
+        return action(_save_set(replace(kubectl, commands=quiet_commands), rendered))
+    except StepFailed as error:
+        if error.reason.id != "sops-field":
+            raise
+    rendered = render(workplace, kubectl.commands, SourceReader(workplace, decrypts_custom=True))
+    return action(_save_set(kubectl, rendered))
+
+
+def _save_set(kubectl: Kubectl, rendered: Rendered) -> SavedSet:
+    """Add the inventory if the stack prunes, and write the set."""
     if rendered.refusal:
         raise StepFailed(rendered.refusal)
 

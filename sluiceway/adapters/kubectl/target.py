@@ -36,6 +36,7 @@ class KubectlTarget:
     """The user's ``labels`` and ``annotations`` for the inventory."""
     ignore_rules: IgnoreRules = NO_IGNORE_RULES
     wait: bool = False
+    replaces_jobs: bool = False
 
     @classmethod
     def from_stack(cls, stack: Stack) -> "KubectlTarget":
@@ -58,6 +59,7 @@ class KubectlTarget:
             inventory_metadata=inventory_metadata,
             ignore_rules=IgnoreRules(options.get(IGNORE_OPTION, ())),
             wait=options.get("wait", False),
+            replaces_jobs="Job" in options.get("replace", ()),
         )
 
     @property

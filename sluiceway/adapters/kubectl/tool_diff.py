@@ -10,7 +10,8 @@ from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.live_objects import read_and_mask
 from sluiceway.adapters.kubectl.commands import Commands
 from sluiceway.adapters.kubectl.refusals import explain_diff_error
-from sluiceway.adapters.kubectl.saved_set import save_set
+from sluiceway.adapters.kubectl.replaced_jobs import find_replaced_jobs
+from sluiceway.adapters.kubectl.saved_set import SavedSet, run_with_set
 from sluiceway.adapters.kubectl.stages.dependencies import silence_dependency_errors
 from sluiceway.adapters.kubectl.stages.split import Split, split_after_error
 from sluiceway.model.results import ToolDiff
@@ -19,13 +20,25 @@ from sluiceway.model.text import join_names
 
 def show_tool_diff(workplace: Workplace) -> ToolDiff:
     """Show the diff of the set, without the objects that have to wait for an earlier stage."""
-    kubectl = save_set(Kubectl.for_stack(workplace)).kubectl
+    kubectl = Kubectl.for_stack(workplace)
     try:
-        if not kubectl.objects:
-            return ToolDiff(differs=False)
-        return _show_set(_limit_concurrency_if_unreachable(kubectl))
+        return run_with_set(kubectl, _show_without_replaced_jobs)
     finally:
         kubectl.files.remove_set()
+
+
+def _show_without_replaced_jobs(saved: SavedSet) -> ToolDiff:
+    kubectl = saved.kubectl
+    replaced = find_replaced_jobs(kubectl)
+    if replaced:
+        addresses = join_names([diff.address for diff in replaced.values()])
+        kubectl.workplace.warn(f"left out, because a deploy replaces it: {addresses}")
+        kubectl = kubectl.without(replaced)
+
+    differs = (
+        bool(kubectl.objects) and _show_set(_limit_concurrency_if_unreachable(kubectl)).differs
+    )
+    return ToolDiff(differs=differs or bool(replaced))
 
 
 def _show_set(kubectl: Kubectl) -> ToolDiff:

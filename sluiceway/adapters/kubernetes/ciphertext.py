@@ -1,7 +1,7 @@
 """Refuses objects that contain SOPS ciphertext, unless something in the cluster will decrypt it.
 
-Sluiceway does not decrypt. Deploying such an object would replace a working password with its
-ciphertext, and the cluster would accept that without complaint.
+Whole files are decrypted before they are rendered, but a value may have been copied out of one.
+Deploying it would replace a working password with its ciphertext, without any error.
 """
 
 import re
@@ -45,7 +45,8 @@ def is_refused(tree: Tree, *, search_strings: bool = True) -> bool:
     marker that :func:`may_contain_ciphertext` looks for.
     """
     live = LiveObject(tree)
-    is_encrypted = any(map(_is_ciphertext, _decoded_values(live)))
+    decoded_values = (data.decode("latin-1") for data in decode_base64_fields(live))
+    is_encrypted = any(map(_is_ciphertext, decoded_values))
     if not is_encrypted and search_strings:
         is_encrypted = any(map(_is_ciphertext, _all_strings(tree)))
     return is_encrypted and not _allows_ciphertext(live)
@@ -66,10 +67,36 @@ def is_refused_file(content: str) -> bool:
     return any(not isinstance(tree, dict) or is_refused(tree) for tree in trees)
 
 
+def split_documents(content: str) -> list[str]:
+    """Split a file that sops wrote. Its separators are plain, and nothing follows on their line."""
+    documents = _DOCUMENT_SEPARATOR.split(content)
+    return [document.removeprefix("\n") for document in documents if document.strip()]
+
+
+def is_meant_for_operator(document: str) -> bool:
+    """Check whether an object's annotation, or the name of its kind, asks for ciphertext."""
+    try:
+        tree = as_mapping(goyaml.load(document))
+    except goyaml.UnreadableYAML:
+        return False
+    without_metadata = {key: node for key, node in tree.items() if key != "sops"}
+    return _allows_ciphertext(LiveObject(without_metadata))
+
+
+def incomplete_file_reason(file: str) -> Reason:
+    """Return the reason for a file that has ciphertext, but too little metadata to decrypt it."""
+    return Reason(
+        "preparation-failed",
+        f"{file} {sops.ENCRYPTED}, but its SOPS metadata is incomplete, so it can't be decrypted",
+        "Restore it from git, and change it only with `sops edit`.",
+        names={"file": file},
+    )
+
+
 def refusal_reason(tree: Tree, location: str, file: str = "") -> Reason:
     """Explain why the object at ``location`` is refused. ``file`` is its source, if known."""
     if file and sops.is_metadata(tree.get("sops")):
-        return sops.encrypted_file_reason(file)
+        return incomplete_file_reason(file)
 
     live = LiveObject(tree)
     # SOPS may have encrypted the kind and the name too.
@@ -78,9 +105,9 @@ def refusal_reason(tree: Tree, location: str, file: str = "") -> Reason:
     return Reason(
         "preparation-failed",
         f"{location}: {subject} contains a value that {sops.ENCRYPTED}, "
-        "and Sluiceway does not decrypt",
-        "Decrypt the file that it comes from before Sluiceway runs: "
-        "`sops --decrypt --in-place FILE`. If a program in the cluster decrypts it, "
+        "and that would be deployed as ciphertext",
+        "Keep the value in a manifest or values file of this repo that `sops encrypt` wrote as a "
+        "whole. If a program in the cluster decrypts it, "
         f'give the object the annotation `{ALLOW_ANNOTATION}: "true"`.',
         names={"kind": live.kind, "object": live.name} if has_readable_name else {},
     )
@@ -95,8 +122,10 @@ def undeclared_sops_reason(tree: Tree, undeclared: Iterable[Path], location: str
         "preparation-failed",
         f"{location}: {live.kind} {live.name} {sops.ENCRYPTED}, "
         "and its kind has no field sops, so nothing decrypts it",
-        sops.how_to_decrypt(),
+        "Check that `sops decrypt` can read its file. In a chart, move the secret values to an "
+        "encrypted values file.",
         names={"kind": live.kind, "object": live.name},
+        id="sops-field",
     )
 
 
@@ -119,11 +148,11 @@ def _has_base64_marker(content: str) -> bool:
     return any(marker in content for marker in _BASE64_MARKERS)
 
 
-def _decoded_values(live: LiveObject) -> Iterator[str]:
+def decode_base64_fields(live: LiveObject) -> Iterator[bytes]:
+    """Yield the values of a Secret's ``data``, or of a ConfigMap's ``binaryData``."""
     field = _BASE64_FIELD_BY_KIND.get(live.kind, "")
     for value in as_mapping(live.tree.get(field)).values():
-        decoded = decode_base64(value) or b""
-        yield decoded.decode("latin-1")
+        yield decode_base64(value) or b""
 
 
 def _all_strings(tree: Any) -> Iterator[str]:

@@ -48,6 +48,10 @@ class Neighbour:
             return True
         return any(namespace in namespaces for namespaces in self._namespaces_by_object.values())
 
+    def uses_kind(self, group: str, kind: str) -> bool:
+        prefix = format_address(group, kind, None, "")
+        return any(address.startswith(prefix) for address in self._namespaces_by_object)
+
     @cached_property
     def _namespaces_by_object(self) -> dict[str, set[str]]:
         """The namespaces in which the stack has each object, by its address without a namespace."""

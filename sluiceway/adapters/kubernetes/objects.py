@@ -221,6 +221,14 @@ def format_address(group: str, kind: str, namespace: str | None, name: str) -> s
     return f"{resource}/{format_namespaced_name(namespace, name)}"
 
 
+def parse_address(address: str) -> ObjectRef:
+    """Undo :func:`format_address`. An address has no version, so the result names only a group."""
+    resource, _, namespaced_name = address.partition("/")
+    kind, _, group = resource.partition(".")
+    namespace, _, name = namespaced_name.rpartition("/")
+    return ObjectRef(f"{group}/", kind, namespace or None, name)
+
+
 def format_namespaced_name(namespace: str | None, name: str) -> str:
     return f"{namespace}/{name}" if namespace else name
 

@@ -250,11 +250,12 @@ def test_every_option_is_read_into_the_target() -> None:
         "inventoryAnnotations": {"b": "2"},
         "ignoreDifferences": left,
         "wait": True,
+        "replace": ["Job"],
     }
     assert options.keys() == {field.alias or name for name, field in KubectlOptions.model_fields.items()}
     inventory = {"labels": {"a": "1"}, "annotations": {"b": "2"}}
     assert target(**options) == KubectlTarget(
-        "c", "n", True, True, True, True, "m", 4, inventory, IgnoreRules(left), True
+        "c", "n", True, True, True, True, "m", 4, inventory, IgnoreRules(left), True, True
     )
 
 

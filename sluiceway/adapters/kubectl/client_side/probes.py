@@ -8,14 +8,19 @@ import json
 import re
 from collections import deque
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.json_output import parse_object_stream
+from sluiceway.adapters.kubectl.errors import explain_failure
+from sluiceway.adapters.kubectl.manifests.locating import locate_error
 from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.adapters.kubectl.private_files import PROBE_FILE
 from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping
 from sluiceway.model.trees import convert_floats
+from sluiceway.processes import Outcome
 
 _MAX_DRY_RUNS = 20
 
@@ -58,6 +63,18 @@ def probe_defaults(kubectl: Kubectl, manifests: Mapping[str, Manifest]) -> dict[
     return probes
 
 
+def require_probe(kubectl: Kubectl, manifest: Manifest) -> LiveObject:
+    """Return the probe of a manifest, or raise why the cluster would not create the object."""
+    outcome = _run_probes(kubectl, [manifest], quiet=False)
+    if probes := parse_object_stream(outcome.stdout):
+        return probes[0]
+
+    stderr = outcome.stderr.replace(f"{_NAME_PREFIX}0", manifest.name)
+    action = "kubectl apply --dry-run=server"
+    reason = explain_failure(replace(outcome, stderr=stderr), action)
+    raise StepFailed(locate_error(reason, [manifest], action))
+
+
 def are_valid_as_new_objects(kubectl: Kubectl, manifests: Sequence[Manifest]) -> bool:
     return len(_dry_run(kubectl, manifests).objects) == len(manifests)
 
@@ -86,13 +103,17 @@ def build_probe(manifest: Manifest, index: int) -> Any:
     return convert_floats(tree)
 
 
-def _dry_run(kubectl: Kubectl, manifests: Sequence[Manifest]) -> _ProbeResults:
+def _run_probes(kubectl: Kubectl, manifests: Sequence[Manifest], *, quiet: bool) -> Outcome:
     probes = [build_probe(manifest, index) for index, manifest in enumerate(manifests)]
     content = "---\n".join(json.dumps(probe) + "\n" for probe in probes)
     kubectl.files.write(PROBE_FILE, content.encode())
-    outcome = kubectl.run(kubectl.commands.dry_run_probes())
+    outcome = kubectl.run(replace(kubectl.commands.dry_run_probes(), tried=quiet))
     kubectl.files.remove(PROBE_FILE)
+    return outcome
 
+
+def _dry_run(kubectl: Kubectl, manifests: Sequence[Manifest]) -> _ProbeResults:
+    outcome = _run_probes(kubectl, manifests, quiet=True)
     results = _ProbeResults({}, set())
     for live in parse_object_stream(outcome.stdout):
         if match := _PROBE_NAME.match(live.name):

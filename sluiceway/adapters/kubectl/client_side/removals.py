@@ -79,9 +79,8 @@ def find_removals(kubectl: Kubectl, pairing: Pairing) -> Removals:
     if pairing.readings.is_forced:
         kubectl = kubectl.with_force()
 
-    pairs = _add_implied_managed_fields(
-        kubectl, [pair for pair in pairing.pairs if not pair.is_predicted]
-    )
+    pairs = [pair for pair in pairing.pairs if not pair.is_predicted and not pair.is_replaced]
+    pairs = _add_implied_managed_fields(kubectl, pairs)
     migrations = _find_migrations(pairs, kubectl.target.manager, removals.notes)
     _check_immutable_fields(migrations)
 

@@ -1,6 +1,6 @@
 """The handle through which every step of a preview or deploy runs kubectl."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 
 from sluiceway.adapters.base import Workplace, working_directory
@@ -9,7 +9,7 @@ from sluiceway.adapters.exits import succeeded
 from sluiceway.adapters.kubectl.cluster.json_output import parse_objects
 from sluiceway.adapters.kubectl.commands import Commands
 from sluiceway.adapters.kubectl.errors import explain_failure
-from sluiceway.adapters.kubectl.manifests.manifest import Manifest
+from sluiceway.adapters.kubectl.manifests.manifest import Identity, Manifest
 from sluiceway.adapters.kubectl.manifests.subsets import join_manifests
 from sluiceway.adapters.kubectl.private_files import SUBSET_FILE, PrivateFiles
 from sluiceway.adapters.kubectl.target import KubectlTarget
@@ -73,6 +73,10 @@ class Kubectl:
             manifests=manifests,
             inventory=self.inventory if has_inventory else None,
         )
+
+    def without(self, identities: Collection[Identity]) -> "Kubectl":
+        """Like :meth:`write_subset`, for all objects but some."""
+        return self.write_subset(ref for ref in self.objects if ref.identity not in identities)
 
     def read_file(self) -> str:
         """Return the content of the file that is diffed and applied."""

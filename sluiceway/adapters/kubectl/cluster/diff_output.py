@@ -52,6 +52,8 @@ class DryRunDiff:
     """Whether Sluiceway worked out ``merged``, because the cluster can't dry-run the object."""
     is_forced: bool = False
     """Whether this is from the forced diff after a conflict. Both sides have managed fields."""
+    is_replace: bool = False
+    """Whether ``merged`` is a new object, which the deploy creates after deleting ``live``."""
 
     @property
     def subject(self) -> LiveObject:

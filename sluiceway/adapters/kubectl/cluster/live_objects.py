@@ -100,10 +100,15 @@ def read_fallback_key(kubectl: Kubectl) -> str:
     cache = kubectl.workplace.shared
     cache_key = ("fallback key", kubectl.target.context)
     if cache_key not in cache:
-        command = kubectl.commands.get_one("configmap", KEY_CONFIG_MAP, FALLBACK_NAMESPACE)
-        outcome = kubectl.run(replace(command, tried=True))
-        cache[cache_key] = "".join(live.uid for live in parse_object_stream(outcome.stdout))
+        cache[cache_key] = read_key(kubectl, FALLBACK_NAMESPACE)
     return str(cache[cache_key])
+
+
+def read_key(kubectl: Kubectl, namespace: str | None) -> str:
+    """Return the seal key of a namespace, or an empty string if it can't be read."""
+    command = kubectl.commands.get_one("configmap", KEY_CONFIG_MAP, namespace)
+    outcome = kubectl.run(replace(command, tried=True))
+    return "".join(live.uid for live in parse_object_stream(outcome.stdout))
 
 
 # Reading by lists

@@ -115,6 +115,10 @@ class Pair:
         """Whether the diff is Sluiceway's prediction, and not the API server's dry run."""
         return self.diff is not None and self.diff.is_predicted
 
+    @property
+    def is_replaced(self) -> bool:
+        return self.diff is not None and self.diff.is_replace
+
 
 @dataclass(frozen=True, slots=True)
 class Pairing:

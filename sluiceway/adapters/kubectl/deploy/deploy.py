@@ -1,9 +1,11 @@
 """Deploys a plan: applies exactly the saved set, waits if asked to, and prunes.
 
-Pruning comes last, so that a deploy that fails earlier has deleted nothing. Each failure says how
-far the deploy got.
+Pruning comes last, so that a deploy that fails earlier has deleted nothing but the Jobs that it
+replaces. Each failure says how far the deploy got.
 """
 
+from collections.abc import Sequence
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
@@ -18,9 +20,12 @@ from sluiceway.adapters.kubectl.deploy.waiting import wait_for_workloads
 from sluiceway.adapters.kubectl.ownership.forced_apply import check_no_new_writes
 from sluiceway.adapters.kubectl.ownership.former_deployers import complete_takeover
 from sluiceway.adapters.kubectl.plan import KubectlPlan
+from sluiceway.adapters.kubectl.replaced_jobs import check_old_jobs, delete_old_jobs
 from sluiceway.adapters.kubectl.target import should_wait
+from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.model.results import Deployed
+from sluiceway.model.text import join_names
 
 
 def deploy_plan(workplace: Workplace, plan: KubectlPlan) -> Deployed:
@@ -32,10 +37,15 @@ def deploy_plan(workplace: Workplace, plan: KubectlPlan) -> Deployed:
 
     with failure_notes("nothing was deployed"):
         plan = _refresh_plan(workplace, plan)
+        old_jobs = check_old_jobs(plan.saved.kubectl, plan.replaced_pairs)
         kubectl = _prepare_apply(plan)
 
-    output = apply_set(kubectl, plan, deadline)
-    applied = output.describe_applied(plan)
+    with _report_replaced_jobs(old_jobs):
+        if old_jobs:
+            delete_old_jobs(kubectl, old_jobs)
+        plan = plan.without_old_jobs()
+        output = apply_set(kubectl, plan, deadline)
+    applied = (*(f"deleted {live.address}" for live in old_jobs), *output.describe_applied(plan))
 
     notes: list[str] = []
     with report_nothing_deleted(applied):
@@ -59,6 +69,16 @@ def _refresh_plan(workplace: Workplace, plan: KubectlPlan) -> KubectlPlan:
     if kubectl.target.ignore_rules:
         saved = saved.write()
     return replace(plan, saved=saved)
+
+
+def _report_replaced_jobs(old_jobs: Sequence[LiveObject]) -> AbstractContextManager[None]:
+    if not old_jobs:
+        return nullcontext()
+    addresses = join_names([live.address for live in old_jobs])
+    return failure_notes(
+        f"a replace deletes the old Job before the apply, so {addresses} may be gone. The next "
+        "preview then shows a create"
+    )
 
 
 def _prepare_apply(plan: KubectlPlan) -> Kubectl:

@@ -1,4 +1,4 @@
-"""Finds SOPS ciphertext that a stack would deploy without decrypting it.
+"""Finds SOPS ciphertext that a stack would deploy, because it is not in a decryptable file.
 
 The rendered set gives the exact answer. The input files are searched too: ``sluiceway check`` runs
 no tool, and the output of kustomize does not say which file a value came from.
@@ -26,6 +26,11 @@ _PATCH_FIELDS = ("patches", "patchesStrategicMerge", "patchesJson6902")
 _GENERATED_KINDS = {"secretGenerator": "Secret", "configMapGenerator": "ConfigMap"}
 
 
+def is_decryptable(content: str) -> bool:
+    """Check whether a file is as sops writes it. sops refuses metadata without ``lastmodified``."""
+    return "lastmodified" in content and sops.is_encrypted_file(content)
+
+
 def find_encrypted_manifests(manifests: Sequence[Manifest], text: str) -> Iterator[Reason]:
     """Yield a refusal for each manifest with ciphertext. ``text`` is the source of them all."""
     search_strings = ciphertext.may_contain_ciphertext(text)
@@ -36,7 +41,7 @@ def find_encrypted_manifests(manifests: Sequence[Manifest], text: str) -> Iterat
 
 
 def find_encrypted_inputs(path: Path, root: Path, *, recursive: bool = False) -> Iterator[Reason]:
-    """Yield a refusal for each file with ciphertext that the stack at ``path`` reads."""
+    """Yield a refusal for each file of the stack at ``path`` whose ciphertext would stay."""
     # The check of the stack's files reports a directory that can't be read.
     with suppress(OSError):
         if path.is_dir() and find_kustomization(path):
@@ -46,8 +51,14 @@ def find_encrypted_inputs(path: Path, root: Path, *, recursive: bool = False) ->
                 yield from _search_manifest_file(file, root)
 
 
+def _read_lasting_ciphertext(path: Path, root: Path) -> str:
+    """Return the content of a file with ciphertext that can't be decrypted, else nothing."""
+    content = read_if_encrypted(path, root)
+    return "" if is_decryptable(content) else content
+
+
 def _search_manifest_file(path: Path, root: Path) -> Iterator[Reason]:
-    text = read_if_encrypted(path, root)
+    text = _read_lasting_ciphertext(path, root)
     if not text:
         return
 
@@ -58,7 +69,7 @@ def _search_manifest_file(path: Path, root: Path) -> Iterator[Reason]:
             manifests += parse_document(document).manifests
     except RefusedManifest:
         if sops.is_encrypted_file(text):
-            yield sops.encrypted_file_reason(name)
+            yield ciphertext.incomplete_file_reason(name)
     else:
         yield from find_encrypted_manifests(manifests, text)
 
@@ -70,8 +81,9 @@ def _search_kustomization(directory: Path, root: Path, visited: set[Path]) -> It
     visited.add(directory.resolve())
 
     kustomization = load_kustomization(directory)
-    if sops.is_metadata(kustomization.get("sops")):
-        yield sops.encrypted_file_reason(display_path(directory / name, root))
+    has_metadata = sops.is_metadata(kustomization.get("sops"))
+    if has_metadata and _read_lasting_ciphertext(directory / name, root):
+        yield ciphertext.incomplete_file_reason(display_path(directory / name, root))
         return
 
     for entry in map(as_string, _list_entries(kustomization, _RESOURCE_FIELDS)):
@@ -84,13 +96,13 @@ def _search_kustomization(directory: Path, root: Path, visited: set[Path]) -> It
 
     for patch in _list_entries(kustomization, _PATCH_FIELDS):
         path = directory / (as_string(patch) or as_string(as_mapping(patch).get("path")))
-        text = read_if_encrypted(path, root)
+        text = _read_lasting_ciphertext(path, root)
         if sops.is_encrypted_file(text) and ciphertext.is_refused_file(text):
-            yield sops.encrypted_file_reason(display_path(path, root))
+            yield ciphertext.incomplete_file_reason(display_path(path, root))
 
     for field, kind in _GENERATED_KINDS.items():
         for generator in map(as_mapping, as_list(kustomization.get(field))):
-            if not _allows_ciphertext(kustomization, generator):
+            if not generator_allows_ciphertext(kustomization, generator):
                 yield from _search_generator(generator, kind, directory / name, root)
 
 
@@ -99,7 +111,7 @@ def _list_entries(kustomization: Tree, fields: Sequence[str]) -> Iterator[Any]:
         yield from as_list(kustomization.get(field))
 
 
-def _allows_ciphertext(kustomization: Tree, generator: Tree) -> bool:
+def generator_allows_ciphertext(kustomization: Tree, generator: Tree) -> bool:
     """Check whether the generated object gets the annotation that permits ciphertext."""
     annotations = {
         **as_mapping(kustomization.get("commonAnnotations")),
@@ -121,10 +133,10 @@ def _search_generator(
     for entry in entries:
         _, _, name = as_string(entry).rpartition("=")
         path = kustomization_file.parent / name
-        if sops.is_encrypted_file(read_if_encrypted(path, root)):
+        if sops.is_encrypted_file(_read_lasting_ciphertext(path, root)):
             encrypted_files.append(display_path(path, root))
     if encrypted_files:
-        return [sops.encrypted_file_reason(file) for file in dict.fromkeys(encrypted_files)]
+        return [ciphertext.incomplete_file_reason(file) for file in dict.fromkeys(encrypted_files)]
 
     literals = map(as_string, as_list(generator.get("literals")))
     if any(map(sops.contains_ciphertext, literals)):

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.kubectl.manifests.paths import find_kustomization
+from sluiceway.adapters.kubectl.manifests.placeholders import placeholders_to_globs
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import Tree, as_mapping
 from sluiceway.model.stacks import Stack
@@ -22,6 +23,7 @@ def find_external_inputs(stack: Stack, root: Path) -> tuple[str, ...]:
         name = path.resolve().relative_to(root.resolve()).as_posix()
         if Path(name).is_relative_to(stack.path):
             continue
+        name = placeholders_to_globs(name)
         # A missing path may be a file or a directory that the push has removed.
         if not path.is_dir():
             globs.append(name)

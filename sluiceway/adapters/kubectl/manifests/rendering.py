@@ -38,13 +38,22 @@ from sluiceway.adapters.kubectl.manifests.paths import (
     find_kustomization,
     list_manifest_files,
 )
+from sluiceway.adapters.kubectl.manifests.placeholders import unlisted_placeholder_notes
+from sluiceway.adapters.kubectl.manifests.private_copy import KustomizeSources
+from sluiceway.adapters.kubectl.manifests.sources import SourceReader
+from sluiceway.adapters.kubectl.private_files import SOURCES_DIRECTORY
 from sluiceway.adapters.kubectl.target import KubectlTarget
 from sluiceway.adapters.kubernetes import gojson
 from sluiceway.adapters.kubernetes.secrets import secret_spellings
 from sluiceway.git_checkout import is_sparse, lacks_submodule
 from sluiceway.model import sops
 from sluiceway.model.reasons import Reason
+from sluiceway.processes import Command
+from sluiceway.processes.protocol import replace_private_copies
 from sluiceway.repo_files import FileTooLarge, read_file
+
+EMPTIED_FILES = "emptied-files"
+"""The id of the reason for a stack whose files are all there, but contain no object."""
 
 _SEPARATOR_LINE = f"{SEPARATOR}\n"
 
@@ -60,16 +69,22 @@ class Rendered:
     """The manifest files without any object, relative to the root of the repository."""
     refusal: Reason | None = None
     """Why the set must not be sent to a cluster. The names of its objects can still be used."""
+    has_decrypted: bool = False
 
 
-def render(workplace: Workplace, commands: Commands) -> Rendered:
+def render(
+    workplace: Workplace, commands: Commands, reader: SourceReader | None = None
+) -> Rendered:
     """Render and check the stack, and mask the values of its Secrets."""
+    reader = reader or SourceReader(workplace)
     try:
         if kustomization := find_kustomization(workplace.directory):
-            rendered = _run_kustomize(workplace, commands, kustomization)
+            rendered = _render_kustomization(workplace, commands, reader, kustomization)
         else:
             recursive = commands.target.recursive
-            rendered = render_files(workplace.directory, workplace.root, recursive=recursive)
+            rendered = render_files(
+                workplace.directory, workplace.root, recursive=recursive, reader=reader
+            )
         workplace.conceal(secret_values(rendered.manifests))
         rendered = replace(rendered, refusal=_check_for_ciphertext(workplace, rendered))
     except OSError as error:
@@ -86,17 +101,23 @@ def render(workplace: Workplace, commands: Commands) -> Rendered:
     _check_no_duplicates(rendered.manifests, commands.target.namespace)
     _check_identities(rendered.manifests)
     if not rendered.manifests:
-        return _accept_empty_set(workplace, commands.target, rendered)
-    return rendered
+        rendered = _accept_empty_set(workplace, commands.target, rendered)
+    reader.placeholders.check_result(rendered.manifests, workplace.stack.path)
+    notes = (*rendered.notes, *unlisted_placeholder_notes(rendered.manifests, workplace.settings))
+    return replace(rendered, notes=notes, has_decrypted=reader.has_decrypted)
 
 
-def render_files(path: Path, root: Path, *, recursive: bool) -> Rendered:
+def render_files(
+    path: Path, root: Path, *, recursive: bool, reader: SourceReader | None = None
+) -> Rendered:
     """Join the manifests of a plain directory, or of one file. Raises ``RefusedManifest``."""
     builder = _SetBuilder()
     empty_files = []
     remaining_bytes = MAX_SET_BYTES
     for file in list_manifest_files(path, root, recursive=recursive):
         data = _read_manifest_file(file, root, remaining_bytes)
+        if reader:
+            data = reader.read_yaml(file, data)
         remaining_bytes -= len(data)
 
         name = file.relative_to(root).as_posix()
@@ -119,15 +140,38 @@ def secret_values(manifests: Iterable[Manifest]) -> Iterator[str]:
             yield from secret_spellings(manifest.tree)
 
 
-def _run_kustomize(workplace: Workplace, commands: Commands, kustomization: str) -> Rendered:
+def _render_kustomization(
+    workplace: Workplace, commands: Commands, reader: SourceReader, kustomization: str
+) -> Rendered:
+    """Run kustomize in the checkout, or in a private copy if a source has to be changed first."""
     inputs = KustomizeInputs(workplace.root)
     inputs.scan(workplace.directory)
-    workplace.conceal(inputs.secret_literals)
+    sources = KustomizeSources(workplace.root, reader)
+    sources.collect(workplace.stack.path)
+    if not sources.needs_copy:
+        return _run_kustomize(workplace, commands.kustomize(), inputs, kustomization)
 
-    outcome = workplace.runner.run(commands.kustomize())
+    copy_root = workplace.private / SOURCES_DIRECTORY
+    directory = copy_root / workplace.stack.path
+    command = replace(
+        commands.kustomize(), cwd=directory, originals={str(copy_root): str(workplace.root)}
+    )
+    with sources.write(copy_root):
+        # A decrypted file, or a path with a placeholder, could not be checked in the checkout.
+        inputs = KustomizeInputs(copy_root)
+        inputs.scan(directory)
+        return _run_kustomize(workplace, command, inputs, kustomization)
+
+
+def _run_kustomize(
+    workplace: Workplace, command: Command, inputs: KustomizeInputs, kustomization: str
+) -> Rendered:
+    workplace.conceal(inputs.secret_literals)
+    outcome = workplace.runner.run(command)
     if not succeeded(outcome):
         if outcome.ended == "exited":
             inputs.check_syntax()
+        outcome = replace(outcome, stderr=replace_private_copies(outcome.stderr, command.originals))
         encrypted_input = _find_encrypted_kustomize_input(workplace)
         raise StepFailed(encrypted_input or explain_failure(outcome, "kubectl kustomize"))
 
@@ -261,14 +305,16 @@ def _check_identities(manifests: Iterable[Manifest]) -> None:
 def _accept_empty_set(workplace: Workplace, target: KubectlTarget, rendered: Rendered) -> Rendered:
     """Make sure that a set is meant to be empty, because deploying it prunes everything."""
     directory, path = workplace.directory, workplace.stack.path
+    has_read_files = bool(rendered.empty_files or find_kustomization(directory))
     if not target.allow_empty:
         raise _empty_set_error(
             path,
             f"{path} contains no objects",
             "If that is intended, set allowEmpty: true. With prune, a deploy then deletes "
             "everything that the stack deployed.",
+            reason_id=EMPTIED_FILES if has_read_files else "",
         )
-    if rendered.empty_files or find_kustomization(directory):
+    if has_read_files:
         return rendered
     _check_complete_checkout(directory, path)
 
@@ -293,7 +339,6 @@ def _check_complete_checkout(directory: Path, path: str) -> None:
     raise _empty_set_error(path, what, f"{remedy}; until then nothing is deleted.")
 
 
-def _empty_set_error(path: str, what: str, next_step: str) -> StepFailed:
-    return StepFailed(
-        Reason("preparation-failed", what, next_step, detail="empty-set", names={"path": path})
-    )
+def _empty_set_error(path: str, what: str, next_step: str, reason_id: str = "") -> StepFailed:
+    reason = Reason("preparation-failed", what, next_step, detail="empty-set", names={"path": path})
+    return StepFailed(replace(reason, id=reason_id))

@@ -48,6 +48,8 @@ class OwnershipReport:
     needs_force: bool
     """Whether the apply needs ``--force-conflicts``."""
     notes: tuple[str, ...]
+    unattributed_addresses: tuple[str, ...] = ()
+    """The changed objects whose managed fields can't show whether someone changed them by hand."""
 
     def with_unrepairable_blocker(self, blocker: Reason) -> "OwnershipReport":
         drift = replace(self.drift, notes=(*self.drift.notes, blocker.next_step), repairable=False)
@@ -98,6 +100,7 @@ def analyse_ownership(
         blocker=_find_conflict(kubectl, claims.values()),
         needs_force=target.force_conflicts or _needs_force(pairing, claims),
         notes=_respelling_notes(pairing, claims, target.manager),
+        unattributed_addresses=tuple(address for address in claims if claims[address].caveat),
     )
 
 

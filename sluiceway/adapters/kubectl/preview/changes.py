@@ -11,6 +11,7 @@ from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.diff_output import DryRunDiff
 from sluiceway.adapters.kubectl.cluster.readings import Pairing
+from sluiceway.adapters.kubectl.replaced_jobs import as_replace
 from sluiceway.adapters.kubernetes.managed_fields import with_managed_fields
 from sluiceway.adapters.kubernetes.object_changes import (
     LAST_APPLIED_PATH,
@@ -77,6 +78,8 @@ def _build_change(
     change = update_change(
         old_object, after, paths, workplace.shows, with_sides=workplace.wants_values
     )
+    if diff and diff.is_replace:
+        return as_replace(change)
     return replace(change, unchecked=diff is not None and diff.is_predicted)
 
 

@@ -39,7 +39,8 @@ def check_object_names(kubectl: Kubectl, readings: ClusterReadings) -> None:
     The readings prove nothing about objects that Sluiceway picked from a list, or predicted.
     """
     used_lists = bool(select_objects_to_list(kubectl.manifests, kubectl.target.concurrency))
-    if not used_lists and not any(diff.is_predicted for diff in readings.diffs):
+    is_any_left_out = any(diff.is_predicted or diff.is_replace for diff in readings.diffs)
+    if not used_lists and not is_any_left_out:
         return
 
     outcome = kubectl.run(kubectl.commands.print_names())

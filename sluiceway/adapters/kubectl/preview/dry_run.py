@@ -1,10 +1,11 @@
 """Gets a diff for every object of a set, even if the cluster refuses to dry-run some of them.
 
-Usually, one reading of the whole set is enough. There are two exceptions, in which some objects
+Usually, one reading of the whole set is enough. There are three exceptions, in which some objects
 are left out of ``kubectl diff`` and their changes are predicted:
 
 - They need a Namespace or a CRD that the same set creates or changes. See ``stages``.
 - Merging their manifest with the live object gives an invalid object. See ``clashes``.
+- They are Jobs that the deploy replaces. See ``replaced_jobs``.
 """
 
 from dataclasses import dataclass, replace
@@ -16,6 +17,7 @@ from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings
 from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.adapters.kubectl.preview.clashes import find_clashes
 from sluiceway.adapters.kubectl.preview.reading import read_cluster
+from sluiceway.adapters.kubectl.replaced_jobs import find_replaced_jobs
 from sluiceway.adapters.kubectl.stages.dependencies import silence_dependency_errors
 from sluiceway.adapters.kubectl.stages.split import (
     Split,
@@ -41,6 +43,22 @@ class DryRun:
 
 
 def dry_run_set(kubectl: Kubectl) -> DryRun:
+    replaced_jobs = find_replaced_jobs(kubectl)
+    if not replaced_jobs:
+        return _dry_run_objects(kubectl)
+
+    if len(replaced_jobs) < len(kubectl.objects):
+        dry_run = _dry_run_objects(kubectl.without(replaced_jobs))
+    else:
+        dry_run = DryRun(kubectl, ClusterReadings(key_uid=read_set(kubectl).key_uid))
+    return replace(
+        dry_run,
+        readings=dry_run.readings.with_extra_diffs(replaced_jobs.values()),
+        split=dry_run.split and replace(dry_run.split, objects=kubectl.objects),
+    )
+
+
+def _dry_run_objects(kubectl: Kubectl) -> DryRun:
     try:
         readings = read_cluster(silence_dependency_errors(kubectl))
     except StepFailed as error:

@@ -9,6 +9,7 @@ from sluiceway.adapters.kubectl.ownership.former_deployers import without_shared
 from sluiceway.adapters.kubectl.ownership.leftovers import find_leftovers, format_grouped_notes
 from sluiceway.adapters.kubectl.ownership.takeover import takeover_notes
 from sluiceway.adapters.kubectl.pruning.in_use import NO_WAIT_ADVICE
+from sluiceway.adapters.kubectl.replaced_jobs import running_job_notes
 from sluiceway.adapters.kubectl.saved_set import SavedSet
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
@@ -42,6 +43,7 @@ def collect_notes(saved: SavedSet, pairing: Pairing) -> Iterator[str]:
             "deletes any objects that were declared there"
         )
     yield from pairing.readings.notes
+    yield from running_job_notes(pairing.pairs)
 
     objects = (pair.live_or_created for pair in pairing.pairs if pair.live_or_created)
     yield from kubectl.target.ignore_rules.unmatched_notes(objects)
@@ -76,8 +78,9 @@ def assess_upkeep(
     kubectl = saved.kubectl
     target, workplace = kubectl.target, kubectl.workplace
     changed_addresses = {change.address for change in ownership.changes}
+    lasting_pairs = [pair for pair in pairing.pairs if not pair.is_replaced]
     leftovers = find_leftovers(
-        pairing.pairs, target.manager, changed_addresses, ignore_rules=target.ignore_rules
+        lasting_pairs, target.manager, changed_addresses, ignore_rules=target.ignore_rules
     )
     lacks_ownership = bool(leftovers.fixed_by_deploy or leftovers.taken_over)
     inventory_differs = any(kubectl.is_inventory(diff.subject) for diff in pairing.readings.diffs)

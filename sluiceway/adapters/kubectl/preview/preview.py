@@ -1,7 +1,6 @@
 """Previews a stack: renders it, compares it with the cluster, and builds its row and its plan."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
 from functools import partial
@@ -10,37 +9,41 @@ from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.kubectl.client_side.removals import Removals, find_removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
-from sluiceway.adapters.kubectl.cluster.live_objects import read_fallback_key
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pairing, pair_manifests
 from sluiceway.adapters.kubectl.manifests.manifest import duplicate_object_error
+from sluiceway.adapters.kubectl.manifests.rendering import secret_values
 from sluiceway.adapters.kubectl.ownership.drift import OwnershipReport, analyse_ownership
 from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubectl.preview.changes import list_changes
 from sluiceway.adapters.kubectl.preview.cross_check import check_object_names
 from sluiceway.adapters.kubectl.preview.dry_run import DryRun, dry_run_set
+from sluiceway.adapters.kubectl.preview.facts import collect_facts
 from sluiceway.adapters.kubectl.preview.notes import assess_upkeep, assess_workloads, collect_notes
+from sluiceway.adapters.kubectl.preview.seals import (
+    collect_seal_inputs,
+    compute_other_seals,
+    compute_seals,
+)
 from sluiceway.adapters.kubectl.private_files import PRUNE_FILE, content_digest
 from sluiceway.adapters.kubectl.pruning.candidates import format_delete_file
 from sluiceway.adapters.kubectl.pruning.planning import finalise_deletes
-from sluiceway.adapters.kubectl.saved_set import SavedSet, save_set
+from sluiceway.adapters.kubectl.saved_set import SavedSet, run_with_set
 from sluiceway.adapters.kubernetes.digests import (
-    SealInput,
     cluster_digest,
-    equivalent_seals,
-    seal_objects,
 )
 from sluiceway.adapters.kubernetes.object_changes import delete_change
 from sluiceway.model.changes import Change, Diff, repeated_address
+from sluiceway.model.facts import Facts
 from sluiceway.model.rows import Footprint
-from sluiceway.model.sealing import Seals
+from sluiceway.model.sides import Sensitive
 
 
 def preview_stack(workplace: Workplace, *, keep: bool) -> Preview:
     """Return what a deploy would change. With ``keep``, the set stays on disk for the deploy."""
-    saved = save_set(Kubectl.for_stack(workplace))
+    kubectl = Kubectl.for_stack(workplace)
     with ExitStack() as cleanup:
-        cleanup.callback(saved.kubectl.files.remove_set)
-        preview = _preview_set(saved, keep=keep)
+        cleanup.callback(kubectl.files.remove_set)
+        preview = run_with_set(kubectl, partial(_preview_set, keep=keep))
         if keep:
             cleanup.pop_all()
     return preview
@@ -51,7 +54,8 @@ def _preview_set(saved: SavedSet, *, keep: bool) -> Preview:
     stack_id = kubectl.workplace.stack.id
     fingerprint = content_digest(saved.content)
     if not kubectl.objects:
-        return Preview(Diff(stack_id), notes=saved.rendered.notes, fingerprint=fingerprint)
+        facts = Facts(is_first_deploy=True) if kubectl.workplace.wants_facts else None
+        return Preview(Diff(stack_id), saved.rendered.notes, fingerprint=fingerprint, facts=facts)
 
     # Compare the set with the cluster.
     dry_run = dry_run_set(replace(kubectl, may_share_reads=_may_share_reads(saved, keep=keep)))
@@ -77,22 +81,37 @@ def _preview_set(saved: SavedSet, *, keep: bool) -> Preview:
 
     upkeep = assess_upkeep(saved, pairing, ownership, is_deploy=keep)
     workloads = assess_workloads(saved, pairing, is_deploy=keep)
+    facts, fact_notes = collect_facts(saved, pairing, ownership)
     notes = [*workloads.notes, *collect_notes(saved, pairing), *removals.notes, *upkeep.notes]
-    seal_inputs = _collect_seal_inputs(saved, pairing, changes)
+    seal_inputs = collect_seal_inputs(saved, pairing, changes)
     return Preview(
         Diff(stack_id, ownership.changes),
-        notes=tuple(dict.fromkeys(notes)),
+        notes=tuple(dict.fromkeys((*notes, *fact_notes))),
         fingerprint=fingerprint,
         plan=_save_plan(saved, pairing, dry_run, ownership) if keep else None,
         upkeep=upkeep.is_needed,
         shape=_describe_shape(saved),
         footprint=_build_footprint(kubectl, pairing),
-        seals=_compute_seals(kubectl, readings.key_uid, seal_inputs),
-        other_seals=partial(_compute_other_seals, readings.key_uid, seal_inputs) if keep else None,
+        seals=compute_seals(kubectl, readings.key_uid, seal_inputs),
+        other_seals=partial(compute_other_seals, readings.key_uid, seal_inputs) if keep else None,
         hindrance=ownership.blocker,
         drift=ownership.drift,
         running=workloads.are_running,
+        facts=facts,
+        inputs=_list_secret_inputs(saved) if kubectl.workplace.wants_values else (),
     )
+
+
+def _list_secret_inputs(saved: SavedSet) -> tuple[Sensitive, ...]:
+    """Return the stack's secrets, whose copies ``--values`` must hide too."""
+    settings = saved.kubectl.workplace.settings.values()
+    inputs = [Sensitive(setting.value) for setting in settings if setting.is_secret]
+    if values := list(secret_values(saved.rendered.manifests)):
+        inputs.append(Sensitive(values))
+    # The values of decrypted files are masked already, but the runtime must know of them.
+    if saved.rendered.has_decrypted:
+        inputs.append(Sensitive())
+    return tuple(inputs)
 
 
 def _may_share_reads(saved: SavedSet, *, keep: bool) -> bool:
@@ -172,37 +191,3 @@ def _describe_shape(saved: SavedSet) -> tuple[str, ...]:
 def _build_footprint(kubectl: Kubectl, pairing: Pairing) -> Footprint:
     cluster = cluster_digest(kubectl.workplace, kubectl.target.context)
     return Footprint(cluster, tuple(pair.address for pair in pairing.pairs))
-
-
-# Seals
-
-
-def _collect_seal_inputs(
-    saved: SavedSet, pairing: Pairing, changes: list[Change]
-) -> list[SealInput]:
-    """Return what to seal for each change: the manifest in the code, or the uid of a delete."""
-    inputs = {}
-    # A pair's own manifest can contain live values of ignored fields, which must not be sealed.
-    for pair, manifest in zip(pairing.pairs, saved.rendered.manifests, strict=True):
-        salt = pair.live.uid if pair.live else ""
-        inputs[pair.address] = SealInput(
-            pair.address, manifest.tree, is_secret=manifest.is_secret, salt=salt
-        )
-    for live in saved.deletes:
-        inputs[live.address] = SealInput(live.address, live.uid)
-    return [inputs[change.address] for change in changes]
-
-
-def _compute_seals(kubectl: Kubectl, key_uid: str, inputs: list[SealInput]) -> Seals:
-    if inputs and not key_uid:
-        key_uid = read_fallback_key(kubectl)
-    user_key = kubectl.workplace.seal_key
-    kubectl.workplace.conceal([user_key, key_uid])
-    return seal_objects(key_uid, inputs, user_key)
-
-
-def _compute_other_seals(
-    key_uid: str, inputs: list[SealInput], workplace: Workplace, _changes: Sequence[Change]
-) -> Iterator[Seals]:
-    fallback_uid = read_fallback_key(Kubectl.for_stack(workplace))
-    return equivalent_seals(workplace.seal_key, (key_uid, fallback_uid), inputs)

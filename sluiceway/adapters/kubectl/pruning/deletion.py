@@ -46,14 +46,20 @@ class LateTakeover(NamedTuple):
 
 def recheck_deletes(kubectl: Kubectl, pruning: Pruning) -> _ByAddress:
     """Return the deletes as they are now. Raises if any is no longer as the preview judged it."""
-    current_objects = _read_deletes(kubectl, pruning)
+    current_objects = read_deletes(kubectl, pruning)
     release_uses = find_release_uses(kubectl, current_objects.values())
     # The inventories are read last, because a concurrent deploy writes its inventory last.
-    inventory, other_uses = reread_inventories(kubectl, pruning.inventory)
+    inventory, other_uses = reread_inventories(kubectl, pruning.inventory, current_objects.values())
     _check_inventory_is_ours(inventory, pruning)
 
     manager = kubectl.target.manager
-    rules = Rules(kubectl.manifests, manager, inventory, other_uses=other_uses + release_uses)
+    rules = Rules(
+        kubectl.manifests,
+        manager,
+        inventory,
+        other_uses + release_uses,
+        is_destroy=pruning.is_destroy,
+    )
     for candidate in pruning.deletes:
         live = current_objects.get(candidate.address)
         if live and (cause := _find_new_reason_to_keep(candidate.live, live, rules)):
@@ -77,7 +83,7 @@ def delete_objects(
     delete_error = None if succeeded(outcome) else explain_failure(outcome, "kubectl delete")
 
     try:
-        after = _read_deletes(kubectl, pruning)
+        after = read_deletes(kubectl, pruning)
     except StepFailed as error:
         note = (
             f"the set was applied; it is unknown which of {', '.join(planned)} are gone. The next "
@@ -132,7 +138,7 @@ def find_late_takeover(
 
     # A deploy that came after the delete has created the object again, and has lost nothing.
     try:
-        still_deleted = _select_deleted(pruning, _read_deletes(kubectl, pruning))
+        still_deleted = _select_deleted(pruning, read_deletes(kubectl, pruning))
     except StepFailed:
         still_deleted = deleted
     missing_addresses = {live.address for live in still_deleted}
@@ -149,9 +155,9 @@ def _check_inventory_is_ours(inventory: Inventory, pruning: Pruning) -> None:
     if has_same_listing and inventory.leaving_mark == pruning.leaving_mark:
         return
     address = inventory.live.address if inventory.live else f"ConfigMap/{inventory.name}"
+    expected = "the preview read" if pruning.is_destroy else "was just applied"
     what = (
-        f"The inventory {address} is not the one that was just applied: another deploy of the "
-        "stack ran"
+        f"The inventory {address} is not the one that {expected}: another deploy of the stack ran"
     )
     raise StepFailed(Reason("tool-error", what, _PREVIEW_AGAIN, names={"inventory": address}))
 
@@ -168,7 +174,7 @@ def _find_new_reason_to_keep(previewed: LiveObject, live: LiveObject, rules: Rul
 # Reading the deletes
 
 
-def _read_deletes(kubectl: Kubectl, pruning: Pruning) -> _ByAddress:
+def read_deletes(kubectl: Kubectl, pruning: Pruning) -> _ByAddress:
     """Return those deletes that exist, in their planned order."""
     command = kubectl.commands.get_pruned(own_namespaces=_has_own_namespaces(pruning))
     try:

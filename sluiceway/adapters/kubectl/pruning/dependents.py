@@ -8,7 +8,9 @@ from collections.abc import Iterator, Sequence
 
 from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing
-from sluiceway.adapters.kubectl.pruning.rules import Candidate
+from sluiceway.adapters.kubectl.pruning.rules import Candidate, kept_note
+from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes.collateral import is_definition
 from sluiceway.adapters.kubernetes.objects import LiveObject
 
 
@@ -17,6 +19,8 @@ def exclude_needed_owners(
     candidates: Sequence[Candidate],
     pairing: Pairing,
     removals: Removals,
+    *,
+    is_destroy: bool = False,
 ) -> tuple[list[Candidate], list[str]]:
     """Drop the deletes that would remove an object that stays. Returns the others, and notes.
 
@@ -50,10 +54,33 @@ def exclude_needed_owners(
     safe_deletes, notes = [], []
     for candidate in deletes:
         if dependent := dependents_by_owner_uid.get(candidate.live.uid):
-            notes.append(
-                f"{candidate.address} is no longer in the manifests and is kept: {dependent} "
-                "belongs to it, and the cluster would delete that too"
-            )
+            reason = f"{dependent} belongs to it, and the cluster would delete that too"
+            notes.append(kept_note(candidate, reason, is_destroy=is_destroy))
+        else:
+            safe_deletes.append(candidate)
+    return safe_deletes, notes
+
+
+def exclude_needed_containers(
+    deletes: Sequence[Candidate], candidates: Sequence[Candidate]
+) -> tuple[list[Candidate], list[str]]:
+    """For a destroy, drop the Namespaces and CRDs that would take a kept object along."""
+    deleted_uids = {candidate.live.uid for candidate in deletes}
+    kept = [candidate.live for candidate in candidates if candidate.live.uid not in deleted_uids]
+    kept_by_namespace = {live.namespace: live for live in kept}
+    kept_by_kind = {(live.group, live.kind): live for live in kept}
+
+    safe_deletes, notes = [], []
+    for candidate in deletes:
+        content = None
+        if candidate.live.is_namespace:
+            content = kept_by_namespace.get(candidate.live.name)
+        elif is_definition(candidate.live):
+            content = kept_by_kind.get(crd.defined_kind(candidate.live))
+
+        if content:
+            reason = f"the cluster would delete {content.address} along with it"
+            notes.append(kept_note(candidate, reason, is_destroy=True))
         else:
             safe_deletes.append(candidate)
     return safe_deletes, notes

@@ -73,6 +73,11 @@ class Inventory:
         return next((live.namespace for live in (self.live, *self.predecessors) if live), None)
 
     @property
+    def config_maps(self) -> tuple[LiveObject, ...]:
+        """The predecessors and the inventory itself, as far as they exist."""
+        return (*self.predecessors, self.live) if self.live else self.predecessors
+
+    @property
     def leaving_mark(self) -> str:
         """See ``compute_leaving_mark``."""
         return as_string(self.metadata("annotations").get(LEAVING_ANNOTATION))
@@ -89,6 +94,10 @@ def inventory_name(repository: str, stack_id: str) -> str:
 
 def stack_inventory_name(workplace: Workplace) -> str:
     return inventory_name(workplace.repository, workplace.stack.id)
+
+
+def is_inventory_name(name: str) -> bool:
+    return re.fullmatch("sluiceway-[0-9a-f]{16}", name) is not None
 
 
 def is_inventory(candidate: LiveObject | ObjectRef, name: str) -> bool:

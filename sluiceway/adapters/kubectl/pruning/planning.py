@@ -52,6 +52,8 @@ class Pruning:
     """Whether the inventory lacks the user's metadata, or an object, which it could never prune."""
     candidates: tuple[Candidate, ...] = ()
     """All objects that left the manifests and still exist, including those that are kept."""
+    is_destroy: bool = False
+    """Whether no set is applied. ``listing`` and ``leaving_mark`` are then the current ones."""
 
     @property
     def may_delete(self) -> bool:

@@ -50,7 +50,9 @@ def find_release_uses(kubectl: Kubectl, live_objects: Iterable[LiveObject]) -> l
         release_objects = objects_by_release[release]
         if release_objects is None:
             possible_user = f"{user}, which can't be read, perhaps"
-            uses.append(OtherUse(ref, possible_user, advice=_format_advice(live)))
+            uses.append(
+                OtherUse(ref, possible_user, advice=_format_advice(live), is_uncertain=True)
+            )
         elif any(stored.matches(live, namespace) for stored in release_objects):
             uses.append(OtherUse(ref, user))
     return uses

@@ -13,6 +13,7 @@ from typing import Generic, NamedTuple, TypeVar
 from sluiceway.adapters.kubectl.manifests.manifest import Identity, Manifest
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory, is_inventory
 from sluiceway.adapters.kubernetes import crd
+from sluiceway.adapters.kubernetes.collateral import is_definition
 from sluiceway.adapters.kubernetes.helm_ownership import is_helm_entry
 from sluiceway.adapters.kubernetes.managed_fields import (
     BEFORE_FIRST_APPLY,
@@ -22,7 +23,7 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.model.trees import leaf_paths
 
-_PRUNE_ANNOTATION = "sluiceway.dev/prune"
+PRUNE_ANNOTATION = "sluiceway.dev/prune"
 
 _Value = TypeVar("_Value")
 
@@ -51,6 +52,10 @@ class OtherUse:
     """The name of the inventory that lists the object, if that is how the use is known."""
     advice: str = ""
     """Continues the note, with what to do if the object is not needed after all."""
+    stack_id: str = ""
+    """The stack whose code has the object, if that is how the use is known."""
+    is_uncertain: bool = False
+    """Whether the user can't be read, and so only may need the object."""
 
 
 class Verdicts(NamedTuple):
@@ -69,6 +74,7 @@ class Rules:
     manager: str
     inventory: Inventory
     other_uses: Sequence[OtherUse] = ()
+    is_destroy: bool = False
 
     def judge(self, candidates: Iterable[Candidate]) -> Verdicts:
         """Sort the candidates. One that the set contains under another spelling is dropped."""
@@ -78,9 +84,7 @@ class Rules:
                 continue
             if reason := self.find_reason_to_keep(candidate.live):
                 verdicts.kept.append(candidate)
-                verdicts.notes.append(
-                    f"{candidate.address} is no longer in the manifests and is kept: {reason}"
-                )
+                verdicts.notes.append(kept_note(candidate, reason, is_destroy=self.is_destroy))
             else:
                 verdicts.deletes.append(candidate)
                 verdicts.notes.extend(_deletion_warnings(candidate.live))
@@ -92,12 +96,20 @@ class Rules:
 
     def find_reason_to_keep(self, live: LiveObject) -> str | None:
         return (
-            _check_already_deleted(live)
-            or self._check_protected(live)
-            or self._check_applied_by_stack(live)
-            or self._check_needed_by_set(live)
+            self.find_own_reason_to_keep(live)
             or self._check_needed_by_others(live)
             or self._check_applied_by_later_manager(live)
+        )
+
+    def find_own_reason_to_keep(self, live: LiveObject) -> str | None:
+        """Apply the rules that do not depend on whether someone else needs the object."""
+        # A destroy waits for an object that is being deleted, or the stack would seem gone.
+        if not self.is_destroy and (reason := _check_already_deleted(live)):
+            return reason
+        return (
+            self._check_protected(live)
+            or self._check_applied_by_stack(live)
+            or self._check_needed_by_set(live)
         )
 
     # Each check returns why the object must be kept, or None.
@@ -109,8 +121,8 @@ class Rules:
             return "it is a namespace of the cluster itself, which is never pruned"
         if live.is_namespace and live.name == self.inventory.namespace:
             return "the stack's inventory lives in it"
-        if live.annotations.get(_PRUNE_ANNOTATION) == "disabled":
-            return f"it is annotated {_PRUNE_ANNOTATION}: disabled"
+        if live.annotations.get(PRUNE_ANNOTATION) == "disabled":
+            return f"it is annotated {PRUNE_ANNOTATION}: disabled"
         return None
 
     def _check_applied_by_stack(self, live: LiveObject) -> str | None:
@@ -131,7 +143,7 @@ class Rules:
     def _check_needed_by_set(self, live: LiveObject) -> str | None:
         if live.is_namespace and (manifest := self._first_manifest_by_namespace.get(live.name)):
             return f"{manifest.kind} {manifest.name} of the manifests lives in it"
-        if _is_crd(live):
+        if is_definition(live):
             defined_kind = crd.defined_kind(live)
             for manifest in self.manifests:
                 if (manifest.group, manifest.kind) == defined_kind:
@@ -184,6 +196,11 @@ class Rules:
         }
 
 
+def kept_note(candidate: Candidate, reason: str, *, is_destroy: bool) -> str:
+    state = "is kept" if is_destroy else "is no longer in the manifests and is kept"
+    return f"{candidate.address} {state}: {reason}"
+
+
 def describe_change_since_preview(
     previewed: LiveObject, current: LiveObject, manager: str
 ) -> str | None:
@@ -211,17 +228,15 @@ def _check_already_deleted(live: LiveObject) -> str | None:
 def _deletion_warnings(live: LiveObject) -> Iterator[str]:
     if live.is_namespace:
         yield f"{live.address} is deleted with everything that is in that namespace"
-    if _is_crd(live):
+    if is_definition(live):
         yield f"{live.address} is deleted with every object of its kind, in every namespace"
-    if live.finalizers:
+    if terminating := _check_already_deleted(live):
+        yield f"{live.address}: {terminating}"
+    elif live.finalizers:
         yield (
             f"{live.address} has finalizers ({', '.join(live.finalizers)}): its deletion waits "
             "for them"
         )
-
-
-def _is_crd(live: LiveObject) -> bool:
-    return (live.group, live.kind) == ("apiextensions.k8s.io", crd.KIND)
 
 
 class ObjectIndex(Generic[_Value]):

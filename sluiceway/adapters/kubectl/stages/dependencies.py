@@ -111,7 +111,7 @@ def definition_address(definition: LiveObject) -> str:
 
 def silence_dependency_errors(kubectl: Kubectl) -> Kubectl:
     """Return a ``Kubectl`` that doesn't log errors about objects that the set itself brings."""
-    fragments = []
+    fragments = list(kubectl.commands.expected_errors)
     dependencies = Dependencies(kubectl.manifests, kubectl.target.namespace)
     for manifest in dependencies.all_required().values():
         if manifest.kind == crd.KIND:

@@ -220,7 +220,7 @@ refusals:
       - '<server>failed to create typed patch object \((?:(?:<name>)?/(?P<object><name>)|[^;\n]{1,300}); '
       - '[A-Za-z0-9./-]{1,200}, Kind=(?P<kind><name>)\): (?:errors:\n  )?\.sops: field not declared in schema<end>'
     what: "a {kind} is encrypted with SOPS, and its kind has no field sops, so nothing in the cluster decrypts it"
-    next: "Decrypt its file before Sluiceway runs, and don't commit the result: `sops --decrypt --in-place FILE`."
+    next: "Check that `sops decrypt` can read its file. In a chart, move the secret values to an encrypted values file."
 
   - id: unknown-field
     pattern:

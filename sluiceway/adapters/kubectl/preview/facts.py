@@ -1,0 +1,82 @@
+"""Collects what ``protect`` and ``autoDeploy`` need to know about a row.
+
+Everything comes from the preview's own readings, except for what a delete takes along.
+"""
+
+from collections.abc import Mapping, Sequence
+
+from sluiceway.adapters.kubectl.cluster.listings import KubectlReader
+from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing
+from sluiceway.adapters.kubectl.ownership.drift import OwnershipReport
+from sluiceway.adapters.kubectl.saved_set import SavedSet
+from sluiceway.adapters.kubernetes.collateral import find_collateral, is_stateful_set
+from sluiceway.adapters.kubernetes.managed_fields import managed_entries
+from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.facts import Collateral, Facts
+from sluiceway.model.order import sorted_unique
+
+_KINDS_THAT_RUN_CODE = frozenset({("batch", "Job"), ("", "Pod")})
+
+_CREATES_NEED_PRUNE_NOTE = (
+    "without prune there is no inventory, so a new object can't be told from one that was deleted "
+    "by hand. `autoDeploy` takes a create only with `prune: true`"
+)
+
+
+def collect_facts(
+    saved: SavedSet, pairing: Pairing, ownership: OwnershipReport
+) -> tuple[Facts | None, list[str]]:
+    """Return the facts if a rule needs them, and notes on what can't be told."""
+    workplace = saved.kubectl.workplace
+    if not workplace.wants_facts:
+        return None, []
+
+    changed_addresses = {change.address for change in ownership.changes}
+    changed_pairs = [pair for pair in pairing.pairs if pair.address in changed_addresses]
+    code_types = [
+        pair.manifest.kind
+        for pair in changed_pairs
+        if (pair.manifest.group, pair.manifest.kind) in _KINDS_THAT_RUN_CODE
+    ]
+
+    overwritten = [change.address for change in ownership.drift.drift]
+    overwritten += ownership.unattributed_addresses
+    is_first_deploy = _is_first_deploy(saved, pairing)
+    perhaps_deleted = []
+    if saved.pruning is None and not is_first_deploy:
+        perhaps_deleted = [live.address for live in pairing.created if not live.deletes_itself]
+
+    facts = Facts(
+        is_first_deploy,
+        code_types=sorted_unique(code_types),
+        overwritten=sorted_unique([*overwritten, *perhaps_deleted]),
+        collateral=_find_collateral(saved, changed_pairs),
+    )
+    needs_note = perhaps_deleted and workplace.stack.rules.auto_deploy
+    return facts, [_CREATES_NEED_PRUNE_NOTE] if needs_note else []
+
+
+def _is_first_deploy(saved: SavedSet, pairing: Pairing) -> bool:
+    if saved.pruning:
+        return not saved.pruning.inventory.config_maps
+    # Stacks often share a Namespace, so that alone shows no deploy of this one.
+    entries = (
+        entry for live in pairing.live if not live.is_namespace for entry in managed_entries(live)
+    )
+    return not any(entry.is_applied_by(saved.kubectl.target.manager) for entry in entries)
+
+
+def _find_collateral(
+    saved: SavedSet, changed_pairs: Sequence[Pair]
+) -> Mapping[str, tuple[Collateral, ...] | None]:
+    deleted = {live.address: live for live in saved.deletes}
+    updated = {}
+    for pair in changed_pairs:
+        if pair.live is None or pair.diff is None:
+            continue
+        if pair.diff.is_replace:
+            deleted[pair.address] = pair.live
+        elif is_stateful_set(pair.live):
+            _, merged_tree = pair.diff.full_trees()
+            updated[pair.address] = (pair.live, LiveObject(merged_tree))
+    return find_collateral(KubectlReader(saved.kubectl), deleted, updated)
