@@ -15,12 +15,11 @@ from typing import NamedTuple
 from sluiceway.model.changes import Change, Edit, Holder, ShownValue, ValueLine
 from sluiceway.model.list_alignment import common_prefix_length
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.paths import ancestors, is_within, write_path
+from sluiceway.model.paths import ancestors, write_path
 from sluiceway.model.row_masking import BRACKETED_SEGMENT
 from sluiceway.model.rows import field_paths, keys_without_edit
 from sluiceway.model.show_values import POD_SPEC_PREFIX
 from sluiceway.model.text import format_count, make_visible
-from sluiceway.model.value_lines import NOT_KNOWN
 from sluiceway.reports.value_display import (
     VALUE_REMARKS,
     BlockLine,
@@ -96,7 +95,7 @@ def change_lines(change: Change, *, legacy: bool = False) -> list[FieldLine]:
     if legacy:
         change = _as_in_earlier_versions(change)
     computed_keys = set(change.computed_keys) - set(change.replace_keys)
-    lines = _describe_values(change, computed_keys) + _describe_paths(change, computed_keys)
+    lines = _describe_values(change) + _describe_paths(change, computed_keys)
     if not legacy:
         lines.sort(key=lambda line: _FORCES_REPLACE not in line.remarks)
     lines = _shorten_paths(_collapse_descriptions(lines, has_values=bool(change.value_lines)))
@@ -207,13 +206,9 @@ def _describe_paths(change: Change, computed_keys: set[str]) -> list[FieldLine]:
     return lines
 
 
-def _describe_values(change: Change, computed_keys: set[str]) -> list[FieldLine]:
+def _describe_values(change: Change) -> list[FieldLine]:
     """Return the lines of ``--values``, with the remarks that their edits would have."""
-    values = [
-        line
-        for line in change.value_lines
-        if not (line.new == NOT_KNOWN and is_within(line.path, computed_keys))
-    ]
+    values = change.value_lines
     if not values:
         return []
 
@@ -242,7 +237,9 @@ def _value_line(value: ValueLine, *, is_drift: bool = False) -> FieldLine:
     remarks = []
     if value.op == "reorder" and not is_drift:
         remarks.append(_REORDERED)
-    if value.remark:
+    if is_drift and value.remark == "same":
+        remarks.append(Remark("a repair leaves it"))
+    elif value.remark:
         remarks.append(Remark(VALUE_REMARKS[value.remark]))
     if display.excerpt:
         remarks.append(Remark("", display.excerpt))

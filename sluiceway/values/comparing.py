@@ -61,6 +61,14 @@ class Comparer:
         for line in self._compare(path, old, new, hides_old=sides.is_next_to_secret):
             yield replace(line, field=field)
 
+    def describe_unchanged(self, sides: FieldSides) -> ValueLine:
+        """Show a field that has drifted, and that a repair leaves as it is."""
+        path = tuple(map(self._redact_segment, sides.path))
+        line = self._describe_change(path, MISSING, sides.after, hides_old=False)
+        block = tuple(f" {text[1:]}" if text.startswith("+") else text for text in line.block)
+        field = write_path(sides.path)
+        return replace(line, op="change", old=line.new, block=block, remark="same", field=field)
+
     def _compare(self, path: Path, old: Any, new: Any, *, hides_old: bool) -> Iterator[ValueLine]:
         if old == new:
             return
@@ -169,6 +177,7 @@ class Comparer:
             adds_reference = count_secret_references(new) > count_secret_references(old)
             hides_old = hides_old or adds_reference or redactor.holds_secret([old, new])
 
+        old, new = _omit_item_name(path, old), _omit_item_name(path, new)
         old_text, new_text = _get_text(old), _get_text(new)
         if old_text and new_text and not redactor.is_secret(old):
             return self._describe_text_change(line, old_text, new_text, hides_old=hides_old)
@@ -218,6 +227,13 @@ def _describe_replacement(
     for sign, (writer, node) in sides.items():
         block += _add_signs(sign, writer.write_block(node))
     return replace(line, block=block)
+
+
+def _omit_item_name(path: Path, node: Any) -> Any:
+    """Leave out the name of a list item that its path already has, unless nothing else is left."""
+    if not path or not isinstance(path[-1], ItemName) or not isinstance(node, dict):
+        return node
+    return {key: child for key, child in node.items() if (key, child) != ("name", path[-1])} or node
 
 
 def _add_signs(sign: str, lines: list[str]) -> tuple[str, ...]:

@@ -8,6 +8,7 @@ from typing import Any
 
 from sluiceway.model.list_alignment import align_items
 from sluiceway.model.sides import Unordered
+from sluiceway.model.trees import changed_paths
 from sluiceway.values.nodes import NULL, Bare, Document, Withheld
 
 _NAME_KEYS = ("name", "Name")
@@ -29,11 +30,24 @@ def pair_items(old: list[Any], new: list[Any]) -> dict[int, int]:
     plain_old, plain_new = list(map(_to_plain, old)), list(map(_to_plain, new))
     if is_set(old, new):
         return _pair_set_items(plain_old, plain_new)
-    return align_items(plain_old, plain_new)
+
+    aligned = align_items(plain_old, plain_new)
+    if len(old) != len(new):
+        return aligned
+    # If it takes no more lines, it is easier to read that items change where they are.
+    in_place = {index: index for index in range(len(old))}
+    return min(in_place, aligned, key=lambda pairs: _count_lines(pairs, plain_old, plain_new))
 
 
 def is_set(old: list[Any], new: list[Any]) -> bool:
     return isinstance(old, Unordered) or isinstance(new, Unordered)
+
+
+def _count_lines(pairs: dict[int, int], old: list[Any], new: list[Any]) -> int:
+    changed_leaves = (changed_paths(old[index], new[pairs[index]]) for index in pairs)
+    unpaired = len(old) + len(new) - 2 * len(pairs)
+    order = [pairs[index] for index in sorted(pairs)]
+    return sum(len(list(paths)) for paths in changed_leaves) + unpaired + (order != sorted(order))
 
 
 def _list_names(items: Sequence[Any], key: str) -> list[str] | None:

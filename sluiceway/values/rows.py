@@ -9,9 +9,10 @@ from typing import Any
 from sluiceway.job_log.masking import Masker
 from sluiceway.model.changes import Change, ValueLine
 from sluiceway.model.notes import ABOUT_VALUES, Note
+from sluiceway.model.paths import is_within
 from sluiceway.model.rows import Row
 from sluiceway.model.sides import MISSING, FieldSides
-from sluiceway.model.value_lines import HIDDEN, OPS_WITH_VALUES
+from sluiceway.model.value_lines import HIDDEN, NOT_KNOWN, OPS_WITH_VALUES
 from sluiceway.values.comparing import Comparer
 from sluiceway.values.marking import Marker
 from sluiceway.values.nodes import count_secret_references
@@ -48,14 +49,15 @@ def add_value_lines(
     def has_secret_inputs() -> bool:
         return declares_secrets or redactor.holds_secret(trees)
 
+    count = len(row.changes)
     described = []
-    for change, object_sides in zip(changes, marked_sides, strict=True):
+    for index, (change, object_sides) in enumerate(zip(changes, marked_sides, strict=True)):
         # A string that leaves an object may have moved into the secret that it now refers to.
         hides_removed = (lambda: True) if _adds_reference(object_sides) else has_secret_inputs
         comparer = Comparer(redactor, change.address, hides_removed)
-        described.append(replace(change, value_lines=_describe(change, object_sides, comparer)))
+        lines = _compare_fields(change, object_sides, comparer, is_drift=index >= count)
+        described.append(replace(change, value_lines=_limit(lines)))
 
-    count = len(row.changes)
     return replace(
         row,
         has_values=True,
@@ -74,28 +76,33 @@ def _adds_reference(object_sides: Sequence[FieldSides]) -> bool:
     return False
 
 
-def _describe(
-    change: Change, object_sides: Sequence[FieldSides], comparer: Comparer
-) -> tuple[ValueLine, ...]:
-    if change.op == "delete":
-        # A delete is only named. In drift, the sides may be what a repair creates.
-        object_sides = [sides for sides in object_sides if sides.before is MISSING]
+def _compare_fields(
+    change: Change, object_sides: Sequence[FieldSides], comparer: Comparer, *, is_drift: bool
+) -> Iterator[ValueLine]:
+    parents = {sides.path[:-1] for sides in object_sides if sides.path}
+    computed_keys = set(change.computed_keys) - set(change.replace_keys)
+    for sides in object_sides:
+        # A delete is only named. In drift, its sides may be what a repair creates.
+        if change.op == "delete" and sides.before is not MISSING:
+            continue
+        if is_drift and sides.before == sides.after and sides.after is not MISSING:
+            yield comparer.describe_unchanged(sides)
+            continue
 
-    lines = _compare_fields(object_sides, comparer)
+        # If the items of a list have sides of their own, the sides of the list only give its order.
+        is_order = isinstance(sides.after, list) and sides.path in parents
+        for line in comparer.compare_sides(sides):
+            # Reports only count the computed attributes.
+            is_computed = line.new == NOT_KNOWN and is_within(line.path, computed_keys)
+            if not is_computed and (line.op == "reorder" or not is_order):
+                yield line
+
+
+def _limit(lines: Iterator[ValueLine]) -> tuple[ValueLine, ...]:
     shown = tuple(islice(lines, MAX_LINES_PER_OBJECT))
     if left_out := sum(1 for _ in lines):
         return (*shown, ValueLine("change", "", block=(fold_line(left_out, "more value"),)))
     return shown
-
-
-def _compare_fields(object_sides: Sequence[FieldSides], comparer: Comparer) -> Iterator[ValueLine]:
-    parents = {sides.path[:-1] for sides in object_sides if sides.path}
-    for sides in object_sides:
-        # If the items of a list have sides of their own, the sides of the list only give its order.
-        is_order = isinstance(sides.after, list) and sides.path in parents
-        for line in comparer.compare_sides(sides):
-            if line.op == "reorder" or not is_order:
-                yield line
 
 
 def _list_notes(tool: str, changes: Sequence[Change]) -> Iterator[Note]:

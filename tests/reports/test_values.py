@@ -61,11 +61,17 @@ def test_a_field_without_sides_keeps_its_line() -> None:
 
 def test_drift_has_both_sides_below_their_owner() -> None:
     owner = Holder("kubectl-edit", "Update", None, None, ("size",))
-    drifted = update(FieldSides(("size",), 5, 2), FieldSides(("extra",), "x", MISSING), holders=(owner,))
+    drifted = update(
+        FieldSides(("size",), 5, 2),
+        FieldSides(("extra",), "x", MISSING),
+        FieldSides(("ignored",), 1, 1),
+        holders=(owner,),
+    )
     assert object_lines(with_values(drift=(drifted,))) == [
         "by kubectl-edit (Update)",
         "  changed size: 5 → 2",
         "added extra: x → (none)",
+        "changed ignored: 1  (a repair leaves it)",
     ]
 
 

@@ -63,9 +63,10 @@ CASES = {
     "named items": (
         [{"name": "a", "n": 1}, {"name": "b", "n": 2}],
         [{"name": "c"}, {"name": "b", "n": 3}],
-        ["- x[a]: {name: a, n: 1}", "+ x[c]: {name: c}", "~ x[b].n: 2 → 3"],
+        ["- x[a]: {n: 1}", "+ x[c]: {name: c}", "~ x[b].n: 2 → 3"],
     ),
     "inserted item": (["-a", "-c"], ["-a", "-b", "-c"], ["+ x[1]: -b"]),
+    "in place": (["b", "a", "b"], ["a", "a", "a"], ["~ x[0]: b → a", "~ x[2]: b → a"]),
     "order": (["a", "b"], ["b", "a"], ["~ x: [a, b] → [b, a]  (in another order)"]),
     "one rule added to three": (
         Unordered(map(rule, (443, 80, 8080))),
