@@ -38,6 +38,8 @@ _MAX_PARTS = 6
 _MAX_DESCRIPTION_LINES = 6
 _MIN_SHARED_PREFIX_LENGTH = 40
 _MAX_GROUP_DEPTH = 3
+_MIN_EMPTY_FIELDS = 3
+_EMPTY_VALUES = ('""', "[]", "{}")
 
 _TRAILING_INDEX = re.compile(r"\[[0-9]+\]$")
 _CRD_DESCRIPTION = re.compile(
@@ -99,6 +101,8 @@ def change_lines(change: Change, *, legacy: bool = False) -> list[FieldLine]:
     if not legacy:
         lines.sort(key=lambda line: _FORCES_REPLACE not in line.remarks)
     lines = _shorten_paths(_collapse_descriptions(lines, has_values=bool(change.value_lines)))
+    if change.value_lines:
+        lines = _collapse_empty_fields(lines)
     if computed_keys:
         count = format_count(len(computed_keys), "computed attribute")
         lines.append(FieldLine("", word=f"{count}, known after the deploy"))
@@ -388,6 +392,18 @@ def _collapse_descriptions(lines: list[FieldLine], *, has_values: bool) -> list[
         return lines
     count = Remark(f"{descriptions} descriptions of fields")
     return [*other_lines, FieldLine("spec.versions", "~", remarks=(count,))]
+
+
+def _collapse_empty_fields(lines: list[FieldLine]) -> list[FieldLine]:
+    """Name the empty fields that are removed on one line. A provider's state is full of them."""
+    is_empty = [
+        line.sign == "-" and line.value in _EMPTY_VALUES and not line.remarks for line in lines
+    ]
+    if sum(is_empty) < _MIN_EMPTY_FIELDS:
+        return lines
+    names = ", ".join(line.name for line in compress(lines, is_empty))
+    other_lines = [line for line, empty in zip(lines, is_empty, strict=True) if not empty]
+    return [*other_lines, FieldLine(names, "-", remarks=(Remark("all empty"),))]
 
 
 def _shorten_paths(lines: Iterable[FieldLine]) -> list[FieldLine]:

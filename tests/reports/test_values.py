@@ -54,6 +54,11 @@ def test_the_cause_of_a_replace_is_first_and_computed_attributes_are_counted() -
     ]
 
 
+def test_empty_fields_that_are_removed_share_a_line() -> None:
+    change = update(FieldSides((), {"a": "", "b": [], "c": False, "d": {}}, {}), changed_keys=tuple("abcd"))
+    assert object_lines(with_values(change)) == ["- c: false", "- a, b, d  (all empty)"]
+
+
 def test_a_field_without_sides_keeps_its_line() -> None:
     change = update(FieldSides((), {"a": 1, "b": 1}, {"a": 2, "b": 1}), changed_keys=("a", "b"))
     assert object_lines(with_values(change)) == ["~ a: 1 → 2", "b"]
