@@ -250,6 +250,8 @@ def _group_item(group: Group) -> Element:
     addresses = [element("li", element("code", obj.change.address)) for obj in group.objects]
     summary = element("summary", format_count(len(addresses), "object"))
     objects = element("details", summary, _list(addresses, "paths"), class_="paths")
+    if len(addresses) <= _MAX_EXPANDED_ITEMS:
+        objects.set("open", "")
     label = element("span", "update", class_="op update")
     return element(
         "li", label, f" {group.summary}", _field_list(group.fields), objects, class_="item"
@@ -263,7 +265,9 @@ def _object_item(verb: str, css_class: str, address: str, *details: Element | No
 
 def _remark_span(remark: Remark) -> Element:
     if not remark.text:
-        return element("span", f" ({remark.label})")
+        return element(
+            "span", f" ({remark.label})", class_="danger" if remark.destructive else None
+        )
     opening = f" ({remark.label} " if remark.label else " ("
     return element("span", opening, element("code", remark.text), ")")
 
