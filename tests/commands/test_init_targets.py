@@ -86,6 +86,76 @@ def test_encrypted_manifest_is_part_of_its_stack(tmp_path):
     assert "name: Install sops" in repo.workflow
 
 
+HELMFILE = """\
+environments:
+  dev: {kubeContext: kind, values: [{cache: {enabled: false}}]}
+  prod: {kubeContext: eks, values: [{cache: {enabled: true}}]}
+---
+repositories:
+  - {name: stable, url: "https://user:hunter2@charts.example.com"}
+  - {name: registry, url: registry.example.com/charts, oci: true}
+helmDefaults: {timeout: 601, historyMax: 3}
+commonLabels: {team: a}
+releases:
+  - {name: db, namespace: data, chart: stable/postgres, version: 1.2.3, createNamespace: false, wait: false}
+  - {name: cache, namespace: data, chart: registry/redis, version: 2.0.0, condition: cache.enabled}
+  - name: web
+    namespace: shop
+    chart: ../web
+    needs: [data/db]
+    values:
+      - {image: {tag: early, name: web}, script: "echo ${HOME}"}
+      - values.yaml
+      - {ratio: 0.5, n: yes, hosts: [a], labels: {example.com/team: a}}
+    secrets: [secrets.yaml]
+    set:
+      - {name: replicas, value: "2"}
+      - {name: tag, value: 1.10}
+      - {name: unset, value: null}
+      - {name: build, value: 1234567}
+      - {name: 'notes.a\\.b', values: [x, true]}
+    setString: [{name: port, value: 80}]
+"""
+
+
+def test_helmfile_is_taken_over(tmp_path):
+    files = {"deploy/helmfile.yaml": HELMFILE, "deploy/values.yaml": "image: {tag: late}", "web/Chart.yaml": CHART}
+    repo = Initialised(tmp_path, files | {"deploy/secrets.yaml": ENCRYPTED})
+    names = ["cache-prod", "db-dev", "db-prod", "web-dev", "web-prod"]
+    assert list(repo.stacks) == [f"deploy:{name}" for name in names]
+    assert len(repo.config["stacks"]) == 3
+    assert repo.stacks["deploy:cache-prod"].options["chart"] == "oci://registry.example.com/charts/redis"
+    assert repo.stacks["deploy:db-dev"].options == {
+        "release": "db",
+        "namespace": "data",
+        "context": "kind",
+        "chart": "postgres",
+        "repository": "https://charts.example.com",
+        "version": "1.2.3",
+        "wait": False,
+        "timeout": 11,
+    }
+
+    web = repo.stacks["deploy:web-prod"]
+    assert (web.depends_on, web.options["context"]) == (("deploy:db-prod",), "eks")
+    assert web.options["valuesFiles"] == ["values.yaml", "secrets.yaml"]
+    assert {setting.key: setting.literal for setting in web.settings} == {
+        "image.name": "web",
+        "script": "echo ${HOME}",
+        "ratio": 0.5,
+        "n": "yes",
+        "tag": "1.10",
+        "hosts": ["a"],
+        'labels["example.com/team"]': "a",
+        "replicas": 2,
+        "build": "1234567",
+        'notes["a.b"]': ["x", True],
+        "port": "80",
+    }
+    assert all(word in repo.comments for word in ("historyMax", "commonLabels", "login"))
+    assert "hunter2" not in repo.comments
+
+
 @pytest.mark.parametrize(
     ("keys", "reason"),
     [
