@@ -126,7 +126,7 @@ def kustomization(text: str, content: str) -> dict[str, str]:
             ),
             None,
         ),
-        ("helm", {"valuesFiles": ["x.yaml"]}, {**CHART, "x.yaml": "values.json"}, "x.yaml"),
+        ("helm", {"valuesFiles": ["x.yaml"]}, {**CHART, "x.yaml": "values.json"}, None),
         ("helm", {}, {**CHART, "values.yaml": "values.yaml"}, "values.yaml"),
         (
             "helm",

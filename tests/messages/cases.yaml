@@ -83,6 +83,12 @@ problems:
           - {path: web, tool: kubectl, name: staging}
           - {path: web, tool: kubectl, targets: [staging, prod], name: "x-${target}", id: same}
       web/a.yaml: ""
+  - says: "A missing values file, which stops no other command:"
+    files:
+      sluiceway.yaml: |
+        stacks:
+          - {path: web, tool: helm, options: {release: web, namespace: shop, chart: ./, valuesFiles: [generated.yaml]}}
+      web/Chart.yaml: "name: web\n"
   - says: "Path globs:"
     files:
       sluiceway.yaml: |
