@@ -271,3 +271,27 @@ def test_a_release_and_manifests_side_by_side(shop: HelmRepo) -> None:
         assert runner.woken().code == 0
         assert (runner.states["site"], runner.records("site")) == ("in-sync", ["success", "success"])
         assert Path(shop.machine / "summary.md").exists()
+
+
+@pytest.mark.parametrize("kubectl_version", VERSIONS["kubectl"][-1:], indirect=True)
+def test_a_push_deploys_by_rule_and_a_private_summary_has_the_values(repo: Repo, runner: Runner) -> None:
+    def write_app(replicas: int, *more: Any) -> None:
+        repo.write("app/all.yaml", documents(secret("s", p=SECRET), deployment(replicas=replicas), *more))
+
+    keys = {"drift": {"enabled": True}, "autoDeploy": [{"op": "update", "paths": ["spec.replicas"]}]}
+    repo.configure(repo.stack("app", keys, prune=True), scan={"values": True}, protect=["ConfigMap"])
+    runner.server.state.visibility = "private"
+    write_app(1, config_map("kept"))
+    assert (runner.push("app/all.yaml").code, runner.records("app")) == (0, [])
+    runner.server.person("ada", "write").tick(1, "**`app`**")
+    assert runner.woken().code == 0
+
+    write_app(2, config_map("kept"))
+    assert (runner.push("app/all.yaml").code, runner.records("app")) == (0, ["success", "success"]), runner.body
+    summary = (repo.machine / "summary.md").read_text()
+    assert ("1 → 2" in summary, SECRET in summary) == (True, False)
+    assert not any("1 → 2" in version.body for version in runner.server.state.issues[0].versions)
+
+    write_app(3)
+    assert runner.push("app/all.yaml").code == 0
+    assert (runner.row("app").blocked, len(runner.records("app"))) == (True, 2)
