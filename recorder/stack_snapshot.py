@@ -5,7 +5,7 @@ The snapshot keeps data and wording apart, so that rewording a message leaves th
 Scenarios put the word ``CANARY`` into values, and tests search the snapshots for it to detect
 leaks. This module replaces the word in the places that are allowed to show a value: shown values,
 value lines, the job log, the tool's diff and its input files. Anywhere else it stays, for those
-tests to find. They know the canary of a secret by what follows the word, even after the replacement.
+tests to find. They know a secret's canary by what follows the word, even after the replacement.
 """
 
 import json

@@ -222,7 +222,7 @@ def _object_lines(objects: Iterable[ObjectView], all_changes: Iterable[Change]) 
 
 
 def _display_name(change: Change) -> str:
-    # An address such as `module.vpc.aws_vpc.this` says the same as type and name, and can be pasted.
+    # An address such as `module.vpc.aws_vpc.this` has the type and the name, and can be pasted.
     if _is_name_with_type(change):
         return make_visible(change.address)
     return make_visible(f"{change.type} {change.name}".strip() or change.address)

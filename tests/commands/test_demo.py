@@ -85,9 +85,9 @@ def test_the_whole_tour_needs_no_tool(program: Program, monkeypatch: pytest.Monk
         "by kubectl-patch (Update, 2026-11-30T12:30:04Z)",  # the recording holds a stand-in for the time
         "another field manager owns",
         "a deploy would replace shelf_item.db",
-        "REPLACE shelf_item db\n",
+        "REPLACE shelf_item.db\n",
         "~ zone  (forces the replace)\n",
-        "DELETE  shelf:index:Item db#db-1\n",
+        "DELETE  shelf:index:Item db#db-1  (urn:pulumi:",
     ):
         assert shown in ended.out
     assert "<time-step" not in ended.out
