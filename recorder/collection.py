@@ -13,7 +13,7 @@ from typing import Any, Final, Self
 import pytest
 from syrupy.assertion import SnapshotAssertion
 
-from recorder import orphans, positional_edits, snapshots, store
+from recorder import orphans, released_snapshots, snapshots, store
 from recorder.clusters.base import ClusterError
 from recorder.clusters.client import AdminError
 from recorder.failures import explain_command_mismatch, explain_snapshot_mismatch
@@ -299,8 +299,8 @@ def _replay_and_compare(
     cache.release(test.path, test.version)
 
     actual: Snapshot = replayed.snapshot
-    if scenario.tool in positional_edits.TOOLS and not test.config.option.update_snapshots:
-        actual = positional_edits.accept_positional_edits(actual, snapshot_file)
+    if old_format:
+        actual = released_snapshots.accept_stored_wording(actual, snapshot_file)
     if not _matches_stored_snapshots(assertion, actual, old_format=old_format):
         expected = snapshots.read(snapshot_file)
         raise SnapshotError(explain_snapshot_mismatch(label, expected, actual))

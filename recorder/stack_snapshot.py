@@ -26,7 +26,7 @@ _CANARY: Final = "CANARY"
 MARKER: Final = "<marker>"
 """The replacement for ``CANARY``."""
 
-_NAMES_WITH_WORDING: Final = ("cause", "expected", "place")
+NAMES_WITH_WORDING: Final = ("cause", "expected", "place")
 """The keys of a reason's ``names`` whose values are prose."""
 
 _CUT_NOTE_TOKENS: Final = {
@@ -142,7 +142,7 @@ def _get_reasons(result: StackResult) -> dict[str, dict[str, Any]]:
 def _build_reason_data(reason: dict[str, Any], row_names: set[str]) -> dict[str, Any]:
     data = {key: value for key, value in reason.items() if key != "text"}
     data["names"] = {
-        key: "<text>" if key in _NAMES_WITH_WORDING else name
+        key: "<text>" if key in NAMES_WITH_WORDING else name
         for key, name in reason["names"].items()
     }
     if mentions := _find_mentions(reason["text"], row_names):
