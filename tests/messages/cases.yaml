@@ -16,6 +16,13 @@ problems:
       infra/Pulumi.dev.yaml: ""
       bare/Pulumi.yaml: "name: shop\n"
       web/a.yaml: ""
+  - says: "`set` and `replace` of a kubectl stack:"
+    files:
+      sluiceway.yaml: |
+        stacks:
+          - {path: web, tool: kubectl, set: {image.tag: latest}}
+          - {path: web, name: jobs, tool: kubectl, options: {replace: [Deployment]}}
+      web/a.yaml: ""
   - says: "Pulumi's files, in a repo that has not asked for its stacks:"
     files:
       sluiceway.yaml: |
