@@ -53,12 +53,12 @@ _KINDS_WITH_IMMUTABLE_SPEC = (("", "PersistentVolumeClaim"), ("", "Pod"), ("batc
 
 @dataclass
 class Removals:
-    """The objects that a deploy migrates, by address."""
+    """The objects that lose fields when kubectl migrates them to server-side apply, by address."""
 
     trees: dict[str, tuple[Any, Any]] = field(default_factory=dict, repr=False)
     """Each object before and after the deploy."""
     secret_paths: dict[str, list[Path]] = field(default_factory=dict, repr=False)
-    """The paths that each Secret loses. Its diff has masked values, so ``trees`` can't replace that diff."""
+    """The paths that each Secret loses. They are added to its diff, in which values are masked."""
     notes: list[str] = field(default_factory=list)
 
     def before_and_after(self, live: LiveObject, diff: DryRunDiff | None) -> tuple[Any, Any]:

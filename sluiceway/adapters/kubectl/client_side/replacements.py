@@ -1,4 +1,4 @@
-"""Handles a client-side-applied object whose manifest replaces one thing by another.
+"""Handles a client-side-applied object whose manifest swaps a field for one that excludes it.
 
 Examples are the type of a liveness probe and the number of a port. Until the stack owns the old
 value, a server-side apply keeps it beside the new one, and the object is invalid. So the row comes

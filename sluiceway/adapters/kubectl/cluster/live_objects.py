@@ -231,12 +231,15 @@ def _run_concurrently(kubectl: Kubectl, commands: Iterable[Command]) -> Iterator
 
 def _build_readings(kubectl: Kubectl, live_objects: list[LiveObject]) -> ClusterReadings:
     """Separate the key's ConfigMap, which was requested last, from the objects of the set."""
-    keys = [live for live in live_objects if is_key_config_map(live)]
+    key_config_maps = [live for live in live_objects if is_key_config_map(live)]
     # The set can contain that ConfigMap too, and it then appears twice.
-    count_in_set = sum(is_key_config_map(LiveObject(item.tree)) for item in kubectl.manifests)
-    if len(keys) > count_in_set:
+    count_in_set = sum(
+        is_key_config_map(LiveObject(manifest.tree)) for manifest in kubectl.manifests
+    )
+    if len(key_config_maps) > count_in_set:
         live_objects = live_objects[:-1]
-    return ClusterReadings(live=tuple(live_objects), key_uid=keys[-1].uid if keys else "")
+    key_uid = key_config_maps[-1].uid if key_config_maps else ""
+    return ClusterReadings(live=tuple(live_objects), key_uid=key_uid)
 
 
 def _collect_objects(kubectl: Kubectl, outcomes: Iterable[Outcome]) -> list[LiveObject]:

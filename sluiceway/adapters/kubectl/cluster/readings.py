@@ -1,7 +1,7 @@
 """The result of reading the cluster for a set, and its pairing with the manifests.
 
-Pairing is not trivial, because a manifest need not name its namespace, and the manifest of a
-cluster-scoped object may name one that the cluster ignores.
+A *pair* is a manifest with its object. They can't be matched by address: a manifest need not name
+its namespace, and that of a cluster-scoped object may name one that the cluster ignores.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -36,7 +36,7 @@ class ClusterReadings:
         return any(diff.is_forced for diff in self.diffs)
 
     def find_raced_addresses(self) -> list[str]:
-        """Return the objects that differ and that someone wrote to between two of the reads.
+        """Return the differing objects that someone wrote to while they were being read.
 
         Such a write would look like a change in the code. A write that leaves no difference, such
         as a status update or a heartbeat, does not affect the row.

@@ -28,7 +28,7 @@ _RBAC_GROUP = "rbac.authorization.k8s.io"
 
 
 class Dependencies:
-    """The dependencies within one set. Each method that returns several keys them by address."""
+    """The dependencies within one set. Its methods return manifests by their address."""
 
     def __init__(self, manifests: Sequence[Manifest], default_namespace: str | None) -> None:
         self._manifests = manifests

@@ -152,7 +152,7 @@ def _split_set(kubectl: Kubectl) -> Split | None:
 
 
 def _find_deferred(kubectl: Kubectl, missing: MissingDependencies) -> list[Pair]:
-    """Return the objects that the cluster refuses, or treats differently, until a later stage."""
+    """Return the objects whose dry run fails, or is wrong, until their dependencies exist."""
     dependents = [manifest for manifest in kubectl.objects if missing.required_by(manifest)]
     live_objects = read_by_name(kubectl, missing.select_readable(dependents))
     live_by_address = {live.address: live for live in live_objects}
