@@ -3,7 +3,6 @@ description: >-
   kustomization. Objects that an operator decrypts stay as they are.
 example: kubernetes-basic
 repository: octo-org/shop
-values: true
 stacks:
   - {path: whole.yaml, tool: kubectl, options: {namespace: shop}}
   - {path: overlay, tool: kubectl, options: {namespace: shop}, set: {TAG: {env: TAG}}}

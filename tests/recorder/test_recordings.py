@@ -186,8 +186,7 @@ def test_no_canary_and_nothing_volatile_is_in_a_snapshot(tool: str) -> None:
     texts = {path: path.read_text("utf-8") for path in HOME.glob(f"scenarios/{tool}/snapshots/*/*")}
     assert texts
     # Inputs hold two constants: the version of an inventory that is not there yet, and the time that a manifest states.
-    # A SopsSecret states the time at which it was encrypted.
-    constants = re.compile(r"""resourceVersion: \\"1\\"|eventTime: '2020-01-01T00:00:00|lastmodified: [\dT:-]+Z""")
+    constants = re.compile(r"""resourceVersion: \\"1\\"|eventTime: '2020-01-01T00:00:00""")
     assert volatile_lines(constants.sub("", text) for text in texts.values()) == set()
     for path, text in texts.items():
         assert not CANARY.search(text), path
