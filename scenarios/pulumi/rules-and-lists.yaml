@@ -26,12 +26,12 @@ steps:
           item("reordered", tags=change(["a", "b", "c"], ["c", "a", "b"]))
           item("not-shifted", tags=change(["a", "b"], ["a", "c", "d"]))
           secret = pulumi.Output.secret("CANARY-secret-in-list")
-          item("shifted-secret", tags=change([secret, "a"], ["x", secret, "a"]))
+          item("shifted-secret", tags=change([secret, "p"], ["q", secret, "p"]))
           crate("rules", rules=change(
               [rule(443, old="1"), rule(80), rule(8080)],
               [{"port": 22, "source": "0.0.0.0/0"}, rule(8443, new="1"), rule(80), rule(8080)],
           ))
-          crate("variables", env=[{"name": "DB_PASSWORD", "value": change("CANARY-secret-old", "CANARY-secret-new")}])
+          crate("variables", env=[{"name": "DB_PASSWORD", "value": change("CANARY-unmarked-old", "CANARY-unmarked-new")}])
           owner = item("owner", shelf=change("north", "south"))
           if EDITED:
               crate("with-defaults", __defaults=["size"], size=1, __meta="x", nested=[{"__defaults": ["b"], "a": 1, "b": 2}], owner=owner)

@@ -4,8 +4,8 @@ description: What `protect` and `autoDeploy` need to know, and lists whose items
 repository: octo-org/shop
 cluster: none
 versions: {pulumi: v3.274.1}
-digest: sha256:6976c62804fced00bb46999656d95c9fdc1fc0b9ab49bec0c689b270f3e62d0b
-scenario_digest: sha256:e9a28d6ee6c2c9920f10fb163e33db77
+digest: sha256:0b15c5584ed1f70d7ff36ae4b4e41e5cffe79994ab81dfbb05d715e810dab9ef
+scenario_digest: sha256:adeb6836a717813fe10b835921259c68
 steps:
 - preview: preview
   files:
@@ -32,12 +32,12 @@ steps:
           item("reordered", tags=change(["a", "b", "c"], ["c", "a", "b"]))
           item("not-shifted", tags=change(["a", "b"], ["a", "c", "d"]))
           secret = pulumi.Output.secret("CANARY-secret-in-list")
-          item("shifted-secret", tags=change([secret, "a"], ["x", secret, "a"]))
+          item("shifted-secret", tags=change([secret, "p"], ["q", secret, "p"]))
           crate("rules", rules=change(
               [rule(443, old="1"), rule(80), rule(8080)],
               [{"port": 22, "source": "0.0.0.0/0"}, rule(8443, new="1"), rule(80), rule(8080)],
           ))
-          crate("variables", env=[{"name": "DB_PASSWORD", "value": change("CANARY-secret-old", "CANARY-secret-new")}])
+          crate("variables", env=[{"name": "DB_PASSWORD", "value": change("CANARY-unmarked-old", "CANARY-unmarked-new")}])
           owner = item("owner", shelf=change("north", "south"))
           if EDITED:
               crate("with-defaults", __defaults=["size"], size=1, __meta="x", nested=[{"__defaults": ["b"], "a": 1, "b": 2}], owner=owner)
@@ -866,7 +866,7 @@ steps:
                           "env": [
                               {
                                   "name": "DB_PASSWORD",
-                                  "value": "CANARY-secret-old"
+                                  "value": "CANARY-unmarked-old"
                               }
                           ]
                       },
@@ -874,7 +874,7 @@ steps:
                           "env": [
                               {
                                   "name": "DB_PASSWORD",
-                                  "value": "CANARY-secret-old"
+                                  "value": "CANARY-unmarked-old"
                               }
                           ],
                           "length": 0,
@@ -896,7 +896,7 @@ steps:
                           "env": [
                               {
                                   "name": "DB_PASSWORD",
-                                  "value": "CANARY-secret-new"
+                                  "value": "CANARY-unmarked-new"
                               }
                           ]
                       },
@@ -1208,7 +1208,7 @@ steps:
                       "inputs": {
                           "tags": [
                               "[secret]",
-                              "a"
+                              "p"
                           ]
                       },
                       "outputs": {
@@ -1216,7 +1216,7 @@ steps:
                           "revision": 1,
                           "tags": [
                               "CANARY-secret-in-list",
-                              "a"
+                              "p"
                           ]
                       },
                       "parent": "urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists",
@@ -1233,9 +1233,9 @@ steps:
                       "type": "shelf:index:Item",
                       "inputs": {
                           "tags": [
-                              "x",
+                              "q",
                               "[secret]",
-                              "a"
+                              "p"
                           ]
                       },
                       "parent": "urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists",
@@ -1298,8 +1298,8 @@ steps:
       {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"same","urn":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","type":"pulumi:pulumi:Stack","old":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
       {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Crate::rules","type":"shelf:index:Crate","old":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::rules","custom":true,"id":"rules-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"rules":[{"old":"1","port":443,"protocol":"tcp","source":"10.0.0.0/16"},{"port":80,"protocol":"tcp","source":"10.0.0.0/16"},{"port":8080,"protocol":"tcp","source":"10.0.0.0/16"}]},"outputs":{"length":0,"revision":1,"rules":[{"old":"1","port":443,"protocol":"tcp","source":"10.0.0.0/16"},{"port":80,"protocol":"tcp","source":"10.0.0.0/16"},{"port":8080,"protocol":"tcp","source":"10.0.0.0/16"}]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::rules","custom":true,"id":"","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"rules":[{"port":22,"source":"0.0.0.0/0"},{"new":"1","port":8443,"protocol":"tcp","source":"10.0.0.0/16"},{"port":80,"protocol":"tcp","source":"10.0.0.0/16"},{"port":8080,"protocol":"tcp","source":"10.0.0.0/16"}]},"outputs":{},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["rules"],"detailedDiff":{"rules[0].old":{"diffKind":"delete","inputDiff":false},"rules[0].port":{"diffKind":"update","inputDiff":false},"rules[0].protocol":{"diffKind":"delete","inputDiff":false},"rules[0].source":{"diffKind":"update","inputDiff":false},"rules[1].new":{"diffKind":"add","inputDiff":false},"rules[1].port":{"diffKind":"update","inputDiff":false},"rules[2].port":{"diffKind":"update","inputDiff":false},"rules[3]":{"diffKind":"add","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
       {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Crate::rules","type":"shelf:index:Crate","old":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::rules","custom":true,"id":"rules-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"rules":[{"old":"1","port":443,"protocol":"tcp","source":"10.0.0.0/16"},{"port":80,"protocol":"tcp","source":"10.0.0.0/16"},{"port":8080,"protocol":"tcp","source":"10.0.0.0/16"}]},"outputs":{"length":0,"revision":1,"rules":[{"old":"1","port":443,"protocol":"tcp","source":"10.0.0.0/16"},{"port":80,"protocol":"tcp","source":"10.0.0.0/16"},{"port":8080,"protocol":"tcp","source":"10.0.0.0/16"}]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::rules","custom":true,"id":"rules-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"rules":[{"port":22,"source":"0.0.0.0/0"},{"new":"1","port":8443,"protocol":"tcp","source":"10.0.0.0/16"},{"port":80,"protocol":"tcp","source":"10.0.0.0/16"},{"port":8080,"protocol":"tcp","source":"10.0.0.0/16"}]},"outputs":{"length":0,"revision":"04da6b54-80e4-46f7-96ec-b56ff0331ba9","rules":[{"port":22,"source":"0.0.0.0/0"},{"new":"1","port":8443,"protocol":"tcp","source":"10.0.0.0/16"},{"port":80,"protocol":"tcp","source":"10.0.0.0/16"},{"port":8080,"protocol":"tcp","source":"10.0.0.0/16"}]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["rules"],"detailedDiff":{"rules[0].old":{"diffKind":"delete","inputDiff":false},"rules[0].port":{"diffKind":"update","inputDiff":false},"rules[0].protocol":{"diffKind":"delete","inputDiff":false},"rules[0].source":{"diffKind":"update","inputDiff":false},"rules[1].new":{"diffKind":"add","inputDiff":false},"rules[1].port":{"diffKind":"update","inputDiff":false},"rules[2].port":{"diffKind":"update","inputDiff":false},"rules[3]":{"diffKind":"add","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
-      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","type":"shelf:index:Crate","old":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","custom":true,"id":"variables-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-secret-old"}]},"outputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-secret-old"}],"length":0,"revision":1},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","custom":true,"id":"","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-secret-new"}]},"outputs":{},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["env"],"detailedDiff":{"env[0].value":{"diffKind":"update","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
-      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","type":"shelf:index:Crate","old":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","custom":true,"id":"variables-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-secret-old"}]},"outputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-secret-old"}],"length":0,"revision":1},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","custom":true,"id":"variables-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-secret-new"}]},"outputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-secret-new"}],"length":0,"revision":"04da6b54-80e4-46f7-96ec-b56ff0331ba9"},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["env"],"detailedDiff":{"env[0].value":{"diffKind":"update","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","type":"shelf:index:Crate","old":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","custom":true,"id":"variables-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-unmarked-old"}]},"outputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-unmarked-old"}],"length":0,"revision":1},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","custom":true,"id":"","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-unmarked-new"}]},"outputs":{},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["env"],"detailedDiff":{"env[0].value":{"diffKind":"update","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","type":"shelf:index:Crate","old":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","custom":true,"id":"variables-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-unmarked-old"}]},"outputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-unmarked-old"}],"length":0,"revision":1},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Crate","urn":"urn:pulumi:lists::lab::shelf:index:Crate::variables","custom":true,"id":"variables-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-unmarked-new"}]},"outputs":{"env":[{"name":"DB_PASSWORD","value":"CANARY-unmarked-new"}],"length":0,"revision":"04da6b54-80e4-46f7-96ec-b56ff0331ba9"},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["env"],"detailedDiff":{"env[0].value":{"diffKind":"update","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
       {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Item::inserted","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::inserted","custom":true,"id":"inserted-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["a","b","c"]},"outputs":{"length":0,"revision":1,"tags":["a","b","c"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::inserted","custom":true,"id":"","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["x","a","b","c"]},"outputs":{},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["tags"],"detailedDiff":{"tags[0]":{"diffKind":"update","inputDiff":false},"tags[1]":{"diffKind":"update","inputDiff":false},"tags[2]":{"diffKind":"update","inputDiff":false},"tags[3]":{"diffKind":"add","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
       {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Item::inserted","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::inserted","custom":true,"id":"inserted-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["a","b","c"]},"outputs":{"length":0,"revision":1,"tags":["a","b","c"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::inserted","custom":true,"id":"inserted-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["x","a","b","c"]},"outputs":{"length":0,"revision":"04da6b54-80e4-46f7-96ec-b56ff0331ba9","tags":["x","a","b","c"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["tags"],"detailedDiff":{"tags[0]":{"diffKind":"update","inputDiff":false},"tags[1]":{"diffKind":"update","inputDiff":false},"tags[2]":{"diffKind":"update","inputDiff":false},"tags[3]":{"diffKind":"add","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
       {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Item::not-shifted","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::not-shifted","custom":true,"id":"not-shifted-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["a","b"]},"outputs":{"length":0,"revision":1,"tags":["a","b"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::not-shifted","custom":true,"id":"","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["a","c","d"]},"outputs":{},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["tags"],"detailedDiff":{"tags[1]":{"diffKind":"update","inputDiff":false},"tags[2]":{"diffKind":"add","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
@@ -1308,8 +1308,8 @@ steps:
       {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Item::removed","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::removed","custom":true,"id":"removed-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["x","a","b"]},"outputs":{"length":0,"revision":1,"tags":["x","a","b"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::removed","custom":true,"id":"removed-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["a","b"]},"outputs":{"length":0,"revision":"04da6b54-80e4-46f7-96ec-b56ff0331ba9","tags":["a","b"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["tags"],"detailedDiff":{"tags[0]":{"diffKind":"update","inputDiff":false},"tags[1]":{"diffKind":"update","inputDiff":false},"tags[2]":{"diffKind":"delete","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
       {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Item::reordered","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::reordered","custom":true,"id":"reordered-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["a","b","c"]},"outputs":{"length":0,"revision":1,"tags":["a","b","c"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::reordered","custom":true,"id":"","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["c","a","b"]},"outputs":{},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["tags"],"detailedDiff":{"tags[0]":{"diffKind":"update","inputDiff":false},"tags[1]":{"diffKind":"update","inputDiff":false},"tags[2]":{"diffKind":"update","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
       {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Item::reordered","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::reordered","custom":true,"id":"reordered-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["a","b","c"]},"outputs":{"length":0,"revision":1,"tags":["a","b","c"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::reordered","custom":true,"id":"reordered-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["c","a","b"]},"outputs":{"length":0,"revision":"04da6b54-80e4-46f7-96ec-b56ff0331ba9","tags":["c","a","b"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["tags"],"detailedDiff":{"tags[0]":{"diffKind":"update","inputDiff":false},"tags[1]":{"diffKind":"update","inputDiff":false},"tags[2]":{"diffKind":"update","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
-      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","custom":true,"id":"shifted-secret-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":[{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"},"a"]},"outputs":{"length":0,"revision":1,"tags":["CANARY-secret-in-list","a"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","custom":true,"id":"","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["x",{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"},"a"]},"outputs":{},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["tags"],"detailedDiff":{"tags[0]":{"diffKind":"update","inputDiff":false},"tags[1]":{"diffKind":"update","inputDiff":false},"tags[2]":{"diffKind":"add","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
-      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","custom":true,"id":"shifted-secret-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":[{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"},"a"]},"outputs":{"length":0,"revision":1,"tags":["CANARY-secret-in-list","a"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","custom":true,"id":"shifted-secret-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["x",{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"},"a"]},"outputs":{"length":0,"revision":"04da6b54-80e4-46f7-96ec-b56ff0331ba9","tags":["x","CANARY-secret-in-list","a"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["tags"],"detailedDiff":{"tags[0]":{"diffKind":"update","inputDiff":false},"tags[1]":{"diffKind":"update","inputDiff":false},"tags[2]":{"diffKind":"add","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","custom":true,"id":"shifted-secret-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":[{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"},"p"]},"outputs":{"length":0,"revision":1,"tags":["CANARY-secret-in-list","p"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","custom":true,"id":"","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["q",{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"},"p"]},"outputs":{},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["tags"],"detailedDiff":{"tags[0]":{"diffKind":"update","inputDiff":false},"tags[1]":{"diffKind":"update","inputDiff":false},"tags[2]":{"diffKind":"add","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"update","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","type":"shelf:index:Item","old":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","custom":true,"id":"shifted-secret-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":[{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"},"p"]},"outputs":{"length":0,"revision":1,"tags":["CANARY-secret-in-list","p"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"new":{"type":"shelf:index:Item","urn":"urn:pulumi:lists::lab::shelf:index:Item::shifted-secret","custom":true,"id":"shifted-secret-1","parent":"urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists","inputs":{"tags":["q",{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","ciphertext":"[secret]"},"p"]},"outputs":{"length":0,"revision":"04da6b54-80e4-46f7-96ec-b56ff0331ba9","tags":["q","CANARY-secret-in-list","p"]},"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"diffs":["tags"],"detailedDiff":{"tags[0]":{"diffKind":"update","inputDiff":false},"tags[1]":{"diffKind":"update","inputDiff":false},"tags[2]":{"diffKind":"add","inputDiff":false}},"logical":true,"provider":"urn:pulumi:lists::lab::pulumi:providers:shelf::default::<id-2>"},"planning":true}}
       {"sequence":0,"timestamp":0,"summaryEvent":{"maybeCorrupt":false,"durationSeconds":0,"resourceChanges":{"create":2,"delete":2,"replace":1,"same":1,"update":7},"PolicyPacks":{},"isPreview":true,"result":"succeeded"}}
       {"sequence":0,"timestamp":0,"cancelEvent":{}}
 
@@ -1434,7 +1434,7 @@ steps:
                               "env": [
                                   {
                                       "name": "DB_PASSWORD",
-                                      "value": "CANARY-secret-new"
+                                      "value": "CANARY-unmarked-new"
                                   }
                               ]
                           }
@@ -1455,7 +1455,7 @@ steps:
                       "env": [
                           {
                               "name": "DB_PASSWORD",
-                              "value": "CANARY-secret-new"
+                              "value": "CANARY-unmarked-new"
                           }
                       ],
                       "length": 0,
@@ -1776,12 +1776,12 @@ steps:
                       "inputDiff": {
                           "updates": {
                               "tags": [
-                                  "x",
+                                  "q",
                                   {
                                       "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
                                       "ciphertext": "<ciphertext>"
                                   },
-                                  "a"
+                                  "p"
                               ]
                           }
                       },
@@ -1801,9 +1801,9 @@ steps:
                       "length": 0,
                       "revision": "04da6b54-80e4-46f7-96ec-b56ff0331ba9",
                       "tags": [
-                          "x",
+                          "q",
                           "CANARY-secret-in-list",
-                          "a"
+                          "p"
                       ]
                   },
                   "seed": "<seed>"
@@ -1975,7 +1975,7 @@ steps:
                                   "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
                                   "ciphertext": "<ciphertext>"
                               },
-                              "a"
+                              "p"
                           ]
                       },
                       "outputs": {
@@ -1983,7 +1983,7 @@ steps:
                           "revision": 1,
                           "tags": [
                               "CANARY-secret-in-list",
-                              "a"
+                              "p"
                           ]
                       },
                       "parent": "urn:pulumi:lists::lab::pulumi:pulumi:Stack::lab-lists",
@@ -2058,7 +2058,7 @@ steps:
                           "env": [
                               {
                                   "name": "DB_PASSWORD",
-                                  "value": "CANARY-secret-old"
+                                  "value": "CANARY-unmarked-old"
                               }
                           ]
                       },
@@ -2066,7 +2066,7 @@ steps:
                           "env": [
                               {
                                   "name": "DB_PASSWORD",
-                                  "value": "CANARY-secret-old"
+                                  "value": "CANARY-unmarked-old"
                               }
                           ],
                           "length": 0,
