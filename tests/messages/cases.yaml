@@ -12,6 +12,7 @@ problems:
           - {path: bare, tool: pulumi}
           - {path: web, name: dev, tool: pulumi}
           - {path: web}
+          - {path: infra, name: dev, tool: pulumi, set: {"a:b:c": 1, tag: 1, "shop:tag": 2}}
       infra/Pulumi.yaml: "name: shop\n"
       infra/Pulumi.dev.yaml: ""
       bare/Pulumi.yaml: "name: shop\n"
