@@ -64,7 +64,7 @@ def played(replays: ReplayCache, tool: str) -> list[tuple[Scenario, str, ReplayR
 
 
 def test_every_path_that_a_recorded_row_prints_can_be_pasted(played, tool: str) -> None:
-    rows = (row for _scenario, _version, replayed in played for row in replayed.rows)
+    rows = (without_values(row) for _scenario, _version, replayed in played for row in replayed.rows)
     changes = [change for row in rows for change in (*row.changes, *(row.drift or ()))]
     assert sum(check_pasting(tool, change) for change in changes) > 50
 
