@@ -190,8 +190,18 @@ def test_no_canary_and_nothing_volatile_is_in_a_snapshot(tool: str) -> None:
     assert volatile_lines(constants.sub("", text) for text in texts.values()) == set()
     for path, text in texts.items():
         assert not CANARY.search(text), path
-        assert not IN_SECRETS.search(text.replace(MARKER, "CANARY")), path
+        restored = text.replace(MARKER, "CANARY")
+        if path.suffix == ".json" and "CANARY-secret" in restored:
+            restored = json.dumps(json.loads(restored, object_hook=allow_guessed_secrets_in_all_values))
+        assert not IN_SECRETS.search(restored), path
         assert '"seconds"' not in text, path
+
+
+def allow_guessed_secrets_in_all_values(json_object: dict) -> dict:
+    """``showValues`` shows what it lists, and only ``--values`` guesses secrets by their names."""
+    if "allValues" in json_object:
+        json_object["allValues"] = json.dumps(json_object["allValues"]).replace("CANARY-secret", "")
+    return json_object
 
 
 PRINTED = {
