@@ -179,3 +179,10 @@ def test_protections_are_proposed_for_the_providers_in_use(pulumi, file, content
     (pulumi.world.root / "app" / file).write_text(content)
     protections = adapter.usual_protections(pulumi.world.root, ("app",))
     assert {protection.partition(":")[0] for protection in protections} == providers
+
+
+def test_a_key_that_is_an_unmarked_copy_of_a_secret_is_cut_from_its_path(pulumi):
+    old = state(inputs={"token": MARKED, "labels": {}}, outputs={"token": "hunter22"})
+    new = state(inputs={"token": MARKED, "labels": {"hunter22": ["a"]}})
+    (change,) = pulumi.row(step("update", old, new, {"labels.hunter22[0]": "add"})).changes
+    assert change.changed_keys == ("labels",)
