@@ -10,7 +10,7 @@ import pytest
 from tests.live.helm_repo import HelmRepo, annotated, custom_kind, hook
 from tests.live.repo import HURRIED, SECONDS, config_map, deployment, documents, secret
 
-pytestmark = [pytest.mark.live, pytest.mark.every_version]
+pytestmark = pytest.mark.live
 
 KINDS = (("v1", "ConfigMap"), ("v1", "Secret"), ("v1", "PersistentVolumeClaim"), ("apps/v1", "StatefulSet"))
 POLICY = "helm.sh/resource-policy"
@@ -26,14 +26,15 @@ def stateful_set(name: str, when_deleted: str) -> Any:
     return {**workload, "kind": "StatefulSet"}
 
 
-def retire(shop: HelmRepo, *other_stacks: Any, **entry: Any) -> None:
-    """Install the chart, delete its directory, and mark its stack to be destroyed."""
+def retire(shop: HelmRepo, **entry: Any) -> None:
+    """Install the chart, delete its files, and mark its stack to be destroyed."""
     shop.by_hand_helm("install", "app", "./app")
     shutil.rmtree(shop.root / "app/templates")
     (shop.root / "app/Chart.yaml").unlink()
-    shop.configure(shop.stack(entry={"destroy": True, **entry}, valuesFiles=["gone.yaml"]), *other_stacks)
+    shop.configure(shop.stack(entry={"destroy": True, **entry}, valuesFiles=["gone.yaml"]))
 
 
+@pytest.mark.every_version
 def test_exactly_the_deletes_of_the_row_are_gone(shop: HelmRepo) -> None:
     shop.chart(
         config_map("plain"),

@@ -30,7 +30,7 @@ from sluiceway.adapters.helm.preview.notes import deploy_notes
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings, with_live_objects
 from sluiceway.adapters.helm.preview.row import HelmPreview
 from sluiceway.adapters.helm.preview.seals import compute_seals
-from sluiceway.adapters.helm.sides import complete_sides
+from sluiceway.adapters.helm.preview.sides import complete_sides
 from sluiceway.adapters.kubernetes.edits import as_drift
 from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER
 from sluiceway.adapters.kubernetes.wording import describe_fields

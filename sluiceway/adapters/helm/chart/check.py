@@ -38,9 +38,9 @@ def check_files(stack: Stack, root: Path) -> list[FileProblem]:
 def find_missing_values_files(stack: Stack, root: Path) -> Iterator[FileProblem]:
     """Report the files that a job may still generate. They stop only the stack's own preview."""
     for index, name in enumerate(stack.options.get("valuesFiles", ())):
-        if _is_missing(root / stack.path / name, root):
-            problem = "there is no such file: fix the path, or create the file"
-            yield FileProblem(f"options.valuesFiles[{index}]", problem, fails_preview=True)
+        file = root / stack.path / name
+        if _is_missing(file, root) and (error := _check_values_file(file, root)):
+            yield FileProblem(f"options.valuesFiles[{index}]", error.problem, fails_preview=True)
 
 
 def _is_missing(file: Path, root: Path) -> bool:

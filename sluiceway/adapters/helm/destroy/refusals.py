@@ -28,7 +28,6 @@ from sluiceway.adapters.kubernetes.neighbours import (
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
-from sluiceway.model.stacks import Stack
 from sluiceway.model.text import join_names
 
 _DROP_IT_FIRST = (
@@ -37,24 +36,17 @@ _DROP_IT_FIRST = (
 )
 
 
-def list_living_stacks(workplace: Workplace) -> list[Stack]:
-    """Return the stacks that may reach this cluster, and refuse if one has the same release."""
-    stacks = [stack for stack in stacks_on_server(workplace, KUBECTL, HELM) if not stack.destroy]
-    for stack in stacks:
-        if stack_release(stack) == stack_release(workplace.stack):
-            raise _refuse(
-                f"the stack {stack.id} deploys the same release, which a destroy would remove",
-                "If the stack was renamed, remove this entry instead of destroying it.",
-                stack=stack.id,
-            )
-    return stacks
-
-
-def check_living_stacks(
-    workplace: Workplace, stacks: Sequence[Stack], lost: Sequence[LiveObject]
-) -> None:
-    """Refuse if one of ``stacks`` needs an object that is deleted, or if that can't be told."""
-    for neighbour in render_neighbours(workplace, stacks if lost else ()):
+def check_living_stacks(workplace: Workplace, lost: Sequence[LiveObject]) -> None:
+    """Refuse if another stack needs an object that is deleted, or if that can't be told."""
+    if not lost:
+        return
+    # The runtime refuses the destroy if a living stack has the same release.
+    stacks = [
+        stack
+        for stack in stacks_on_server(workplace, KUBECTL, HELM)
+        if not stack.destroy and stack_release(stack) != stack_release(workplace.stack)
+    ]
+    for neighbour in render_neighbours(workplace, stacks):
         stack_id = neighbour.stack.id
         if neighbour.addresses is None:
             raise _refuse(

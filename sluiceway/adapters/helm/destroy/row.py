@@ -37,7 +37,6 @@ from sluiceway.model.sealing import Seals
 
 def preview_destroy(workplace: Workplace, *, keep: bool = False) -> Preview:
     client = HelmClient.for_stack(workplace)
-    living_stacks = refusals.list_living_stacks(workplace)
     plan = plan_destroy(client)
     general_notes = tuple(destination_notes(workplace.stack, workplace.environment))
     if plan.release is None:
@@ -51,7 +50,7 @@ def preview_destroy(workplace: Workplace, *, keep: bool = False) -> Preview:
 
     changes = list_changes(client.target, plan)
     destroyed = _find_destroyed(plan, changes)
-    refusals.check_living_stacks(workplace, living_stacks, list(destroyed.values()))
+    refusals.check_living_stacks(workplace, list(destroyed.values()))
 
     key_uids = [plan.live.uid(key_ref(client.target)), plan.live.uid(FALLBACK_KEY)]
     workplace.conceal([workplace.seal_key, *key_uids])

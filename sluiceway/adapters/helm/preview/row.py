@@ -23,8 +23,8 @@ from sluiceway.adapters.helm.preview.readings import ReleaseReadings, read_stack
 from sluiceway.adapters.helm.preview.refusals import check_stored_versions_are_served
 from sluiceway.adapters.helm.preview.release_size import check_release_size
 from sluiceway.adapters.helm.preview.seals import compute_equivalent_seals, compute_seals
+from sluiceway.adapters.helm.preview.sides import complete_sides, list_inputs
 from sluiceway.adapters.helm.release import DEPLOYED, RELEASE_TYPE, UNINSTALLED, release_address
-from sluiceway.adapters.helm.sides import complete_sides, list_inputs
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.digests import cluster_digest
