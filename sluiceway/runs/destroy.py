@@ -22,8 +22,8 @@ def review_destroy(job: Job, stack: Stack, row: Row) -> Row:
         note = Note(f"Nothing is left of this stack, so {entry} can go.", RETIRED)
         return replace(row, notes=(*row.notes, note))
 
-    for objection in (*_find_living_dependents(job, stack), *_find_shared_stores(job, stack)):
-        row = block_row(row, "destroy", f"It can't be destroyed: {objection}")
+    for cause in (*_find_living_dependents(job, stack), *_find_shared_stores(job, stack)):
+        row = block_row(row, "destroy", f"It can't be destroyed: {cause}")
     return row
 
 
