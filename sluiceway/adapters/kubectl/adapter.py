@@ -199,12 +199,9 @@ class KubectlAdapter(BuiltInAdapter):
         return COMMON_PATHS
 
     def usual_protections(self, root: Path, paths: tuple[str, ...]) -> tuple[str, ...]:  # noqa: ARG002
-        return (
-            "PersistentVolumeClaim",
-            "PersistentVolume",
-            "Namespace",
-            "CustomResourceDefinition",
-        )
+        from sluiceway.adapters.kubernetes.collateral import USUAL_PROTECTIONS
+
+        return USUAL_PROTECTIONS
 
     def job_steps(self, top: Path, paths: Sequence[str]) -> JobSteps:  # noqa: ARG002
         from sluiceway.adapters.kubernetes.job_steps import cluster_job_steps
