@@ -64,7 +64,7 @@ def test_file_stack_reads_only_that_file_whatever_its_name(tmp_path: Path, path:
         ("bare", {}, "allowEmpty: true"),
         ("dangling", {"allowEmpty": True}, "is a broken link"),
         ("dangling/web", {"allowEmpty": True}, "is a broken link"),
-        ("web/*.yaml", {"allowEmpty": True}, "can't be a glob"),
+        ("web/*.yaml", {"allowEmpty": True}, "matches no directory"),
     ],
 )
 def test_invalid_stack_path_is_refused(tmp_path: Path, path: str, options: dict[str, bool], said: str) -> None:
