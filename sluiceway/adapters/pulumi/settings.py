@@ -9,16 +9,24 @@ import re
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 from sluiceway.adapters.base import FileProblem, Workplace
 from sluiceway.adapters.errors import StepFailed
-from sluiceway.adapters.json_trees import as_mapping, get_child
+from sluiceway.adapters.json_trees import Tree, as_mapping, get_child
 from sluiceway.adapters.private_files import create_plan_file
 from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.errors import run_or_fail
 from sluiceway.adapters.pulumi.output.properties import plain_strings
 from sluiceway.adapters.pulumi.project.config_copy import copy_with_config, full_config_key
-from sluiceway.adapters.pulumi.project.project_file import Project, read_project
+from sluiceway.adapters.pulumi.project.project_file import (
+    InvalidFile,
+    Project,
+    read_nodes,
+    read_project,
+)
 from sluiceway.adapters.pulumi.project.stack_file import has_key, is_self_managed
+from sluiceway.adapters.pulumi.seal.source_files import list_yaml_programs
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 
@@ -58,14 +66,18 @@ def write_config_file(workplace: Workplace, project: Project) -> Path:
     for name, setting in workplace.settings.items():
         key = full_config_key(name, project_name)
         _check_is_unicode(name, setting.value)
+        text = _to_text(setting.value)
+        if isinstance(setting.value, str) and _is_json(text) and _decodes_strings(project, key):
+            text = json.dumps(text, ensure_ascii=False)
+
         if setting.value is not None and (setting.is_secret or key in declared_secrets):
-            secrets[key] = _to_text(setting.value)
+            secrets[key] = text
             values[key] = _NOT_ENCRYPTED_YET
-            workplace.conceal([secrets[key], *plain_strings(setting.value)])
+            workplace.conceal([text, *plain_strings(setting.value)])
         elif isinstance(setting.value, dict | list | None):
             values[key] = setting.value
         else:
-            values[key] = _to_text(setting.value)
+            values[key] = text
 
     config_file = copy_with_config(workplace, stack_file, project_name, values)
     for key, secret in secrets.items():
@@ -76,6 +88,51 @@ def write_config_file(workplace: Workplace, project: Project) -> Path:
 def _to_text(value: Any) -> str:
     """Return a value as Pulumi hands it to a program: a string as it is, anything else as JSON."""
     return value if isinstance(value, str) else json.dumps(value, sort_keys=True)
+
+
+def _is_json(text: str) -> bool:
+    try:
+        json.loads(text, parse_int=str)
+    except ValueError:
+        return False
+    except RecursionError:
+        pass
+    return True
+
+
+def _decodes_strings(project: Project, key: str) -> bool:
+    """Check whether the program would read the string ``1.10`` in this key as the number 1.1.
+
+    A YAML program decodes every value that is valid JSON, even if it is declared as a string.
+    That is only wanted for a key that is declared with another type.
+    """
+    project_name = project.setting("name")
+    if project.runtime != "yaml" or not key.startswith(f"{project_name}:"):
+        return False
+
+    for program in map(_read_with_types, list_yaml_programs(project)):
+        for section in ("config", "configuration"):
+            for name, declaration in as_mapping(program.get(section)).items():
+                if full_config_key(str(name), project_name) == key:
+                    return _declares_string(declaration)
+    return True
+
+
+def _read_with_types(file: Path) -> Tree:
+    """Read a program so that a default of 2 differs from "2". Pulumi reports an invalid one."""
+    try:
+        root = read_nodes(file)
+        return as_mapping(yaml.SafeLoader("").construct_document(root)) if root else {}
+    except (InvalidFile, yaml.YAMLError, ValueError):
+        return {}
+
+
+def _declares_string(declaration: Any) -> bool:
+    if not isinstance(declaration, dict):
+        return isinstance(declaration, str | None)
+    if "type" in declaration:
+        return str(declaration["type"]).lower() == "string"
+    return isinstance(declaration.get("default", declaration.get("value")), str | None)
 
 
 def _list_declared_secrets(project: Project) -> set[str]:

@@ -1,5 +1,6 @@
 """``set`` and ``destroy``, held against the backend's files and the provider's items."""
 
+import json
 import signal
 import time
 
@@ -33,6 +34,23 @@ def test_a_secret_of_set_is_approved_by_value_and_is_nowhere_in_clear(repo: Pulu
     assert "app:password" in history[0].read_text()
     for file in (repo.machine / "calls", *repo.machine.glob("backend/**/*"), *repo.machine.glob("pulumi-home/**/*")):
         assert not file.is_file() or SECRET.encode() not in file.read_bytes(), file
+
+
+def test_strings_that_look_like_json_stay_strings_in_a_yaml_program(repo: PulumiRepo) -> None:
+    strings = {"tag": "1.10", "exponent": "1e10", "quoted": '"a"', "nothing": "null", "defaulted": "true"}
+    values = {**strings, "count": "3", "size": "4"}
+    config = {
+        "tag": {"type": "string"},
+        "defaulted": {"default": "a"},
+        "count": {"type": "integer"},
+        "size": {"default": 1},
+    }
+    outputs = {name: f"${{{name}}}" for name in values}
+    repo.write("app/Pulumi.yaml", json.dumps({"name": "app", "runtime": "yaml", "config": config, "outputs": outputs}))
+    repo.configure({**ENTRY, "set": {name: {"env": name.upper()} for name in values}})
+
+    repo.put_out(**{name.upper(): value for name, value in values.items()})
+    assert repo.state()["app-dev"]["outputs"] == {**strings, "count": 3, "size": 4}
 
 
 def test_an_interrupted_destroy_leaves_what_the_next_row_lists(repo: PulumiRepo) -> None:
