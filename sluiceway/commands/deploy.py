@@ -251,8 +251,11 @@ class Approver:
         return None
 
     def _ask(self, terminal: Output, row: Row) -> Decision:
+        needs_gap = terminal.has_written or bool(self.shown_ids)
         self.shown_ids.add(row.stack)
         with self.context.progress.paused():
+            if needs_gap:
+                terminal.text("\n")
             answer = self._show_and_ask(terminal, row)
 
         if interrupted_by() is not None:

@@ -27,6 +27,7 @@ class Output:
     def __init__(self, stream: TextIO, *, colours: bool = False) -> None:
         self.stream = stream
         self.stream_error: OSError | None = None
+        self.has_written = False
         self.files: Mapping[Path, Format] = {}
         self.file_errors: list[str] = []
         self._colours = colours
@@ -71,6 +72,7 @@ class Output:
         """Write and flush ``text``. Characters that the stream can't encode are replaced."""
         if self.stream_error is not None:
             return
+        self.has_written = True
         try:
             self.stream.write(make_encodable(text, self.stream.encoding))
             self.stream.flush()
