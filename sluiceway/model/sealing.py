@@ -47,6 +47,8 @@ class Seals:
     """Covered values that can differ between jobs. A deploy that ends as moved names them."""
     tied: bool | None = None
     """Whether the seals differ between clusters. It is None for a tool without clusters."""
+    outputs: str = ""
+    """Seals the outputs that the stack reads, with their sources' keys. It counts without a key."""
 
     @classmethod
     def keyed(cls, key: str, stated: Mapping[str, str], target: str = "") -> "Seals":
@@ -61,7 +63,7 @@ class Seals:
     def over(self, changes: Iterable[Change]) -> str:
         """Return the seal of a row with these changes. Other objects do not affect it."""
         if self.digests is None:
-            return UNSEALED + self.target
+            return UNSEALED + self.target + self.outputs
         addresses = sorted({change.address for change in changes} & self.digests.keys())
         document = json.dumps([[address, self.digests[address]] for address in addresses])
         return hashlib.sha256(document.encode()).hexdigest()

@@ -32,6 +32,8 @@ class SettingValue:
     is_secret: bool = False
     is_literal: bool = False
     """Whether ``sluiceway.yaml`` itself contains the value."""
+    seal: str = field(default="", repr=False, compare=False)
+    """For another stack's output, its digest under ``Outputs.seal_key``, if there is one."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,3 +53,5 @@ class Outputs:
     """False if the stack has no state yet, or an empty one."""
     declared: frozenset[str] | None = None
     """The outputs that the code declares, if that can be read without a preview."""
+    seal_key: str = field(default="", repr=False, compare=False)
+    """A random value in the state. It lets a reader that has no key of its own seal the outputs."""

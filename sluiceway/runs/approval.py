@@ -18,12 +18,14 @@ from sluiceway.model.notes import (
     MOVED_WITHOUT_KEY,
     Note,
 )
+from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import Seals
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import join_names
 from sluiceway.runs.job import Job
 from sluiceway.runs.preview import PreviewResult
+from sluiceway.runs.settings import seal_outputs
 
 REPAIR_HINT = (
     "If the approved hash is one that `sluiceway drift` gave, deploy it with --repair-drift."
@@ -65,7 +67,10 @@ def matches_approval(
     if preview.other_seals is None or not changes:
         return False
     with job.open_workplace(stack, stack.preview_timeout, private, result.settings) as workplace:
-        other_seals = list(preview.other_seals(workplace, changes))
+        other_seals = [
+            seal_outputs(seals, result.settings)
+            for seals in preview.other_seals(workplace, changes)
+        ]
     return any(approved in _possible_hashes(diff, seals) for seals in other_seals)
 
 
@@ -78,6 +83,19 @@ def explain_mismatch(result: PreviewResult, approved: str, *, repair_drift: bool
         notes.append(f"The hash covers values that can differ from job to job: {names}.")
     notes.append(_build_moved_note(result, seals, approved, repair_drift=repair_drift))
     return notes
+
+
+def describe_outside_values(stack: Stack, row: Row) -> list[str]:
+    """Return a note on the values of ``set`` that can move a stack while its code stays the same."""
+    names = sorted_unique(
+        setting.env or f"{setting.output} of {setting.stack}"
+        for setting in stack.settings
+        if not setting.is_literal
+    )
+    if not names or row.state == "in-sync":
+        return []
+    listed = join_names(names, _MAX_LISTED_VALUES)
+    return [f"`set` reads values that may have changed since the approval: {listed}."]
 
 
 def predates_seals(row: Row, approved: str | None) -> bool:
@@ -108,9 +126,9 @@ def _build_moved_note(
     # An in-sync row has no seal, so if either side is in sync, the seal is not the cause.
     is_or_was_in_sync = row.state == "in-sync" or approved == diff_hash(Diff(row.stack))
     if seals is not None and not is_or_was_in_sync:
-        has_key = seals.digests is not None
-        note_id = MOVED_BY_VALUES if has_key else MOVED_WITHOUT_KEY
-        sentences.append(VALUES_HINT if has_key else UNREADABLE_KEY_HINT)
+        covers_values = seals.digests is not None or bool(seals.outputs)
+        note_id = MOVED_BY_VALUES if covers_values else MOVED_WITHOUT_KEY
+        sentences.append(VALUES_HINT if covers_values else UNREADABLE_KEY_HINT)
         if seals.tied is not None:
             sentences.append(_OTHER_CLUSTER_HINT if seals.tied else _UNKNOWN_CLUSTER_HINT)
 

@@ -18,7 +18,7 @@ from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import join_names
-from sluiceway.runs.approval import explain_mismatch, matches_approval
+from sluiceway.runs.approval import describe_outside_values, explain_mismatch, matches_approval
 from sluiceway.runs.claims import ObjectKeys, Store, list_object_keys
 from sluiceway.runs.dependencies import DependencyGraph
 from sluiceway.runs.destroy import list_dependents
@@ -326,7 +326,7 @@ class _PreviewedDeploy:
     def _end_as_moved(self, approved: str) -> Row:
         notes = explain_mismatch(self.result, approved, repair_drift=self.options.repair_drift)
         row = replace(self.row, outcome="moved", reason=self._detect_random_render())
-        return _append_notes(row, *notes)
+        return _append_notes(row, *describe_outside_values(self.stack, row), *notes)
 
     def _detect_random_render(self) -> Reason | None:
         """Return a reason if the code renders differently each time, so no approval can match."""

@@ -28,7 +28,7 @@ from sluiceway.runs.destroy import review_destroy
 from sluiceway.runs.job import Job, Settings, unsupported_key_failure
 from sluiceway.runs.outputs import Forecast
 from sluiceway.runs.scheduling import run_when_ready
-from sluiceway.runs.settings import Resolution, Sources
+from sluiceway.runs.settings import Resolution, Sources, seal_outputs
 from sluiceway.runs.values import replace_sides
 
 _MISSING_DEPENDENCY_DETAILS = ("namespace-missing", "kind-unknown", "needs-earlier-object")
@@ -198,6 +198,7 @@ def _preview_with_settings(
         row = build_failed_row(stack, _suggest_dependencies(preview, stack), drift=request.drift)
         return PreviewResult(replace(row, destination=destination))
 
+    preview = _cover_outputs(preview, settings)
     row = _build_row(stack, preview)
     if request.drift:
         row, preview = _add_drift(job, stack, row, preview, settings)
@@ -250,6 +251,12 @@ def build_failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> 
 def add_new_notes(row: Row, notes: Iterable[str]) -> Row:
     """Append notes to the row, and drop duplicates."""
     return replace(row, notes=tuple(dict.fromkeys((*row.notes, *notes))))
+
+
+def _cover_outputs(preview: Preview, settings: Settings) -> Preview:
+    if preview.seals is None:
+        return preview
+    return replace(preview, seals=seal_outputs(preview.seals, settings))
 
 
 def _build_row(stack: Stack, preview: Preview) -> Row:
@@ -314,10 +321,11 @@ def _add_drift(
     if result.preview is not None:
         # The caller receives only the new preview, so the first one's plan is closed here.
         _close_plan(preview)
+        result = replace(result, preview=_cover_outputs(result.preview, settings))
         row = _build_refreshed_row(stack, row, preview, result)
         preview = result.preview
     if result.seals is not None:
-        preview = replace(preview, seals=result.seals)
+        preview = replace(preview, seals=seal_outputs(result.seals, settings))
 
     drift = sort_changes(result.drift)
     changes = sort_changes((*row.changes, *result.changes))

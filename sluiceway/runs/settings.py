@@ -3,6 +3,7 @@
 There are no mock values. If an output is missing or about to change, the stack waits.
 """
 
+import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -11,6 +12,7 @@ from sluiceway.adapters.errors import StepFailed, returns_failure
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import AwaitedOutput
+from sluiceway.model.sealing import Seals
 from sluiceway.model.settings import Outputs, Setting, SettingValue
 from sluiceway.model.text import join_names
 from sluiceway.processes.environment import DecryptedValue, is_own_secret
@@ -68,6 +70,12 @@ def resolve_settings(
             conceal(list_scalars(value.value))
         resolution.values[setting.key] = value
     return resolution
+
+
+def seal_outputs(seals: Seals, settings: Mapping[str, SettingValue]) -> Seals:
+    """Make an approval cover the outputs that a stack reads, even before it has a key."""
+    digests = [settings[key].seal for key in sorted(settings)]
+    return replace(seals, outputs="".join(digests))
 
 
 def list_scalars(value: Any) -> Iterator[str]:
@@ -138,7 +146,15 @@ def _resolve_output(
             f"The preview of {source_id} failed, so its outputs may be about to change. This row "
             "uses those in its state."
         )
-    return SettingValue(output.value, setting.is_secret or output.is_secret)
+    seal = _digest_output(setting, output.value, outputs.seal_key)
+    return SettingValue(output.value, setting.is_secret or output.is_secret, seal=seal)
+
+
+def _digest_output(setting: Setting, value: Any, seal_key: str) -> str:
+    if not seal_key:
+        return ""
+    seals = Seals.keyed(seal_key, {f"set.{setting.key}": json.dumps(value, sort_keys=True)})
+    return "".join((seals.digests or {}).values())
 
 
 def _require_output_to_come(setting: Setting, outputs: Outputs, sources: Sources) -> None:

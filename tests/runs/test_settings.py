@@ -164,6 +164,25 @@ def test_outputs_are_read_again_after_the_source_is_deployed(world: World, appro
     assert adapter.places[-1].settings["host"].value == "db-2"
 
 
+@pytest.mark.parametrize(("host", "outcome"), [("db-1", "deployed"), ("db-2", "moved")])
+@pytest.mark.parametrize("has_key_at_deploy", [False, True])
+def test_approval_without_a_key_covers_outputs(world: World, host: str, outcome: str, has_key_at_deploy: bool) -> None:
+    def make_job(host: str, seal_key: str = "lineage", *, has_key: bool = False):
+        outputs = Outputs({"host": Output(host)}, is_deployed=True, seal_key=seal_key)
+        preview = seal_settings if has_key else Preview(Diff("app", (UPDATE,)), seals=Seals(None, "no state"))
+        return world.job(CapableAdapter(previews={"app": preview}, outputs={"infra": outputs}), [APP, INFRA])
+
+    approved = preview_stack(make_job("db-1"), APP).hash
+    job = make_job(host, has_key=has_key_at_deploy)
+    row = deploy_stack(job, APP, approve=lambda _row: Approved(approved))
+    assert row.outcome == outcome
+    assert any("host of infra" in note for note in row.notes) == (outcome == "moved")
+
+    # The hash confirms no guess of someone who lacks the source's key.
+    assert preview_stack(make_job("db-1", "other lineage"), APP).hash != approved
+    assert preview_stack(make_job("db-1", ""), APP).hash == preview_stack(make_job("db-2", ""), APP).hash
+
+
 def test_waiting_stack_is_neither_deployed_nor_diffed(world: World) -> None:
     adapter = CapableAdapter(outputs={"infra": NEW})
     job = world.job(adapter, [APP, INFRA])

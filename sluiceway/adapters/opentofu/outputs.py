@@ -8,7 +8,7 @@ from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed, UnreadableOutput
-from sluiceway.adapters.json_trees import as_mapping, get_child
+from sluiceway.adapters.json_trees import as_mapping, as_string, get_child
 from sluiceway.adapters.opentofu.code.backends import get_workspace
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node
 from sluiceway.adapters.opentofu.code.modules import Module
@@ -37,7 +37,9 @@ def read_outputs(workplace: Workplace) -> Outputs:
         is_marked_in_code = code.setting(Node((), ("output", name)), "sensitive") == "true"
         is_secret = is_marked_in_code or get_child(output, "sensitive") is True
         values[name] = Output(get_child(output, "value"), is_secret)
-    return Outputs(values, is_deployed=bool(values or state.get("resources")), declared=declared)
+
+    is_deployed = bool(values or state.get("resources"))
+    return Outputs(values, is_deployed, declared, seal_key=as_string(state.get("lineage")))
 
 
 def is_state_empty(workplace: Workplace) -> bool:

@@ -14,7 +14,7 @@ from sluiceway.adapters.pulumi.output.decryption import decrypt_plan_values, fet
 from sluiceway.adapters.pulumi.output.events import Step
 from sluiceway.adapters.pulumi.output.planned_values import PlannedValues
 from sluiceway.adapters.pulumi.output.properties import find_secret_paths, has_unknown
-from sluiceway.adapters.pulumi.output.state import find_stack_outputs, is_deployed
+from sluiceway.adapters.pulumi.output.state import find_seal_key, find_stack_outputs, is_deployed
 from sluiceway.adapters.pulumi.project.project_file import Project, read_project, read_settings
 from sluiceway.adapters.pulumi.seal.source_files import list_yaml_programs
 from sluiceway.model.order import sorted_unique
@@ -35,7 +35,8 @@ def read_outputs(workplace: Workplace) -> Outputs:
         name: Output(_to_json_data(value), is_secret=name in secret_names)
         for name, value in revealed.items()
     }
-    return Outputs(values, is_deployed(resources), _list_declared_outputs(project))
+    declared = _list_declared_outputs(project)
+    return Outputs(values, is_deployed(resources), declared, find_seal_key(resources))
 
 
 def list_changed_outputs(

@@ -4,11 +4,14 @@ import json
 from dataclasses import replace
 
 import pytest
+import yaml
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.pulumi import adapter
 from sluiceway.adapters.pulumi.output.events import SECRET_SIGNATURE
 from sluiceway.adapters.pulumi.output.properties import SIGNATURE, UNKNOWN
+from sluiceway.adapters.pulumi.project.project_file import read_project
+from sluiceway.adapters.pulumi.settings import write_config_file
 from sluiceway.model.settings import Output, Setting, SettingValue
 from sluiceway.model.sides import Sensitive
 from sluiceway.model.stacks import AutoDeployRule, Rules, Stack
@@ -68,6 +71,29 @@ def test_set_fails_before_pulumi_gets_a_wrong_copy(pulumi, content, value, expec
     assert "preview" not in pulumi.asked
 
 
+@pytest.mark.parametrize(
+    ("project", "key", "value", "expected"),
+    [
+        ("runtime: yaml", "tag", "1.10", '"1.10"'),
+        ("runtime: yaml", "tag", "v1.10", "v1.10"),
+        ("runtime: yaml", "tag", 3, "3"),
+        ("runtime: yaml", "aws:maxRetries", "3", "3"),
+        ("runtime: python", "tag", "1.10", "1.10"),
+        ("runtime: yaml\nconfig: {tag: {type: string}}", "tag", "true", '"true"'),
+        ("runtime: yaml\nconfig: {tag: '2'}", "tag", "1", '"1"'),
+        ("runtime: yaml\nconfig: {tag: {type: integer}}", "tag", "1", "1"),
+        ("runtime: yaml\nconfig: {app:tag: {default: 2}}", "tag", "1", "1"),
+        ("runtime: yaml\nconfiguration: {tag: {type: Number}}", "tag", "1", "1"),
+    ],
+)
+def test_set_quotes_only_strings_that_a_yaml_program_would_decode(pulumi, project, key, value, expected):
+    directory = pulumi.world.root / "app"
+    (directory / "Pulumi.yaml").write_text(f"name: app\n{project}")
+    (directory / "Pulumi.dev.yaml").write_text("encryptionsalt: x")
+    copy = write_config_file(make_workplace(pulumi, settings={key: SettingValue(value)}), read_project(directory))
+    assert list(yaml.safe_load(copy.read_text())["config"].values()) == [expected]
+
+
 def test_set_does_not_replace_a_config_that_pulumi_cloud_keeps(pulumi):
     (pulumi.world.root / "app/Pulumi.dev.yaml").write_text("")
     pulumi.answers["whoami"] = json.dumps({"url": "https://app.pulumi.test/acme"})
@@ -75,6 +101,12 @@ def test_set_does_not_replace_a_config_that_pulumi_cloud_keeps(pulumi):
     failure = adapter.preview(make_workplace(pulumi, settings={"tag": SettingValue("1")}))
     assert "Pulumi Cloud keeps the config" in failure.reason.text
     assert "preview" not in pulumi.asked
+
+
+def test_outputs_come_with_the_key_of_their_state(pulumi):
+    provider = {"urn": "urn:pulumi:dev::app::pulumi:providers:aws::default", "id": "random-id"}
+    pulumi.answers["stack"] = json.dumps({"version": 3, "deployment": {"resources": [{"urn": ROOT}, provider]}})
+    assert adapter.read_outputs(make_workplace(pulumi)).seal_key == "random-id"
 
 
 def test_a_secret_output_that_really_is_null_can_be_read(pulumi):

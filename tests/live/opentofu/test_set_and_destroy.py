@@ -10,14 +10,15 @@ pytestmark = pytest.mark.live
 TEXT = '${not} %{a} "template"\n{{ x }} \\ $${y}'
 
 
-def test_set_arrives_as_it_is_and_an_output_that_changed_moves_the_hash(repo: TofuRepo) -> None:
+@pytest.mark.parametrize("seal_key", ["a-key-of-at-least-thirty-two-characters", ""], ids=["key", "no-key"])
+def test_set_arrives_as_it_is_and_an_output_that_changed_moves_the_hash(repo: TofuRepo, seal_key: str) -> None:
     settings = {"text": {"env": "TEXT"}, "token": {"stack": "net", "output": "token"}}
     repo.configure(repo.stack("net", workspace="prod"), repo.stack(entry={"set": settings}))
     output = 'output "token" {{\nvalue = "{}"\nsensitive = true\n}}'
     repo.write("net/main.tf", output.format(f"{SECRET}-1"))
     variables = 'variable "text" {}\nvariable "token" { ephemeral = true }'
     repo.module(variables, item("db", "tags = { text = var.text }\nsecret_wo = var.token"))
-    job = {"TEXT": TEXT, "SLUICEWAY_SEAL_KEY": "a-key-of-at-least-thirty-two-characters"}
+    job = {"TEXT": TEXT, "SLUICEWAY_SEAL_KEY": seal_key}
 
     assert repo.preview("app", **job).row["state"] == "waiting"
     assert [file.name for file in (repo.root / "net").iterdir()] == ["main.tf"]

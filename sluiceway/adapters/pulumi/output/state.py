@@ -52,11 +52,7 @@ class State:
     def parse(cls, stdout: bytes) -> "State":
         deployment = _parse_deployment(stdout)
         resources = _list_resources(deployment)
-        options = {}
-        for resource in resources:
-            urn = as_string(get_child(resource, "urn"))
-            object_id = as_string(get_child(resource, "id"))
-            options[ObjectKey(urn, object_id)] = read_options(resource)
+        options = {_identify(resource): read_options(resource) for resource in resources}
 
         pending_creates = []
         other_pending_steps = []
@@ -69,7 +65,7 @@ class State:
 
         return cls(
             objects=frozenset(options),
-            seal_key=_choose_seal_key(options),
+            seal_key=find_seal_key(resources),
             pending_creates=sorted_unique(pending_creates),
             other_pending_steps=sorted_unique(other_pending_steps),
             options=options,
@@ -198,8 +194,12 @@ def _parse_deployment(stdout: bytes) -> Tree:
     return deployment
 
 
-def _choose_seal_key(objects: Iterable[ObjectKey]) -> str:
+def _identify(resource: Tree) -> ObjectKey:
+    return ObjectKey(as_string(get_child(resource, "urn")), as_string(get_child(resource, "id")))
+
+
+def find_seal_key(resources: Iterable[Tree]) -> str:
     """Return the id of the first provider by URN, preferring a default provider."""
-    providers = [key for key in objects if is_provider(key.urn) and key.id]
+    providers = [key for key in map(_identify, resources) if is_provider(key.urn) and key.id]
     defaults = [key for key in providers if resource_name(key.urn).startswith("default")]
     return min(defaults or providers).id if providers else ""
