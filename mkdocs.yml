@@ -62,6 +62,7 @@ nav:
   - Home: ../README.md
   - Guides:
       - tutorial.md
+      - how-to/system.md
       - how-to/stacks.md
       - how-to/takeover.md
       - how-to/pipelines.md

@@ -4,7 +4,8 @@
 
 lists every console block of the pages, and who runs it. The line before a block says so:
 
-- nothing: ``tests/live/test_pages.py`` or a tool's ``test_tutorial.py`` types it and compares the output,
+- nothing: ``tests/live/test_pages.py``, ``test_system.py`` or a tool's ``test_tutorial.py`` types it and compares the
+  output, in which a line ``…`` stands for any lines,
 - ``<!-- not run: REASON -->``: nobody does, for that reason,
 - ``<!-- run by .ci/run -->``: it is a step of that script,
 - ``<!-- run by tests/test_adapter_example.py -->``: that test types it, without a cluster; ``…`` is any text,
@@ -20,6 +21,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[1]
 HOW_TO = ROOT / "docs" / "how-to"
+SYSTEM = HOW_TO / "system.md"
+"""This page is one guide, which starts from a copy of ``examples/system``."""
 PAGES = [ROOT / "README.md", ROOT / "docs" / "tutorial.md", *sorted(HOW_TO.glob("*.md"))]
 
 _BLOCK = re.compile(
@@ -84,13 +87,14 @@ def guides(path: Path) -> dict[str, str]:
     another tool. Parts with nothing to type are left out.
     """
     text = path.read_text(encoding="utf-8")
-    parts = re.split(r"^(?=## )" if path.parent == HOW_TO else r"^(?=## The same with )", text, flags=re.MULTILINE)
+    has_many_guides = path.parent == HOW_TO and path != SYSTEM
+    parts = re.split(r"^(?=## )" if has_many_guides else r"^(?=## The same with )", text, flags=re.MULTILINE)
     return {part.partition("\n")[0].lstrip("# "): part for part in parts if any(it.is_typed for it in blocks(part))}
 
 
 def cases(needs: str) -> list[tuple[Path, str]]:
     """Return the page and heading of each guide that ``needs`` a ``cluster``, or ``opentofu`` or ``pulumi`` instead."""
-    found = [(path, heading, guide) for path in PAGES for heading, guide in guides(path).items()]
+    found = [(path, heading, guide) for path in PAGES if path != SYSTEM for heading, guide in guides(path).items()]
     return [(path, heading) for path, heading, guide in found if _needs(guide) == needs]
 
 

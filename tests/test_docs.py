@@ -27,7 +27,7 @@ DESIGN_PAGES = set(DESIGN_INDEX.parent.glob("*.md")) - {DESIGN_INDEX}
 FILES = [*sorted(ROOT.glob("*.md")), *sorted(DOCS.rglob("*.md")), *sorted((ROOT / "examples").rglob("*.md"))]
 PROGRAMS = {
     *("pulumi", "pip", "pytest", "python", "ruff", "mypy", "lint-imports", "mkdocs"),
-    *("kubectl", "helm", "helm3", "kind", "jq", "less"),
+    *("kubectl", "helm", "helm3", "kind", "jq", "less", "./make-secrets.sh"),
     *("cat", "chmod", "echo", "export", "ln", "mkdir", "mv", "rm", "touch", "xargs"),
 }
 """What docs may show someone typing, beside what this package brings."""

@@ -109,6 +109,14 @@ def test_another_output_is_told(reader: Reader) -> None:
         reader.follow(PAGE.replace("one\nthree", "one\nfour"))
 
 
+def test_a_page_may_leave_lines_out(reader: Reader) -> None:
+    page = "```console\n$ seq 4\n1\n…\n4\n```\n"
+
+    assert reader.follow(page) == page
+    with pytest.raises(DifferentError):
+        reader.follow(page.replace("\n4\n", "\n3\n"))
+
+
 def test_a_diff_that_does_not_fit_is_told(reader: Reader) -> None:
     with pytest.raises(AssertionError, match="does not hold, once"):
         reader.follow(PAGE.replace("-two", "-nine"))

@@ -2,9 +2,12 @@
 
 import os
 import re
+import select
 import shlex
 import subprocess
 import sys
+import time
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -13,10 +16,14 @@ from tests.pages import ROOT, Block, blocks
 SECONDS = 180.0
 """How long one command of a page may take. Most take one or two; a namespace with pods takes its time to go."""
 
+PROMPT = "[y/N] "
+"""A command whose output on the page has this is typed on a terminal, and each question is answered with yes."""
+
 _HASH = re.compile(r"\b[0-9a-f]{16}\b")
 _SHOWN_HASH = re.compile(r"^(?:  Hash: |\S+=|To deploy exactly this: `.* )([0-9a-f]{16})`?$", re.MULTILINE)
 _PROGRESS = re.compile(
-    r"^\S+: (?:started|still running .*|[a-z -]+ after \d+\.\d s(?: \(\d+ of \d+ done\))?)\n", re.MULTILINE
+    r"^\S+: (?:started|still running .*|waiting for .*|[a-z -]+ after \d+\.\d s(?: \(\d+ of \d+ done\))?)\n",
+    re.MULTILINE,
 )
 """What stands in one line of a terminal, and is gone when a command ends."""
 
@@ -54,6 +61,8 @@ class Reader:
     environment: dict[str, str]
     rewrites: bool = False
     hashes: dict[str, str] = field(default_factory=dict)
+    transcript: str = ""
+    """All that the commands of the pages have printed, unchanged."""
 
     def __post_init__(self) -> None:
         self.directory.mkdir(parents=True)
@@ -104,12 +113,17 @@ class Reader:
     def _step(self, step: tuple[str, str]) -> tuple[str, str]:
         command, shown = step
         if command.startswith("export "):
-            name, _, value = command.removeprefix("export ").partition("=")
-            self.environment[name] = value
+            name = command.removeprefix("export ").partition("=")[0]
+            self.environment[name] = self.run(f'{command}; printf %s "${name}"')
             return command, shown
-        printed = self._as_shown(steady(self.run(_swapped(command, self.hashes))), shown)
+        run = self.run_on_terminal if PROMPT in shown else self.run
+        output = run(_swapped(command, self.hashes))
+        self.transcript += output
+        printed = self._as_shown(steady(output), shown)
         if "Sluiceway itself failed" in printed:
             raise DifferentError(f"$ {command}\n{printed}")
+        if _is_excerpt(shown, printed):
+            return command, shown
         if not self.rewrites and printed != shown:
             raise DifferentError(f"$ {command}\n-- the page shows:\n{shown}-- it prints:\n{printed}")
         return command, printed
@@ -135,6 +149,50 @@ class Reader:
             check=False,
         )
         return done.stdout
+
+    def run_on_terminal(self, command: str) -> str:
+        master, slave = os.openpty()
+        process = subprocess.Popen(
+            ["/bin/sh", "-c", f"exec {command}"],
+            cwd=self.directory,
+            env={**self.environment, "TERM": "dumb"},
+            stdin=slave,
+            stdout=slave,
+            stderr=slave,
+        )
+        os.close(slave)
+        try:
+            return _answer_prompts(master).decode().replace("\r\n", "\n")
+        finally:
+            os.close(master)
+            process.terminate()
+            process.wait(SECONDS)
+
+
+def _answer_prompts(terminal: int) -> bytes:
+    """Answer yes to each prompt until the command ends. Return all that the terminal showed."""
+    output = b""
+    deadline = time.monotonic() + SECONDS
+    # On Linux, reading fails once the command has closed the terminal.
+    with suppress(OSError):
+        while True:
+            is_readable = select.select([terminal], [], [], max(0, deadline - time.monotonic()))[0]
+            assert is_readable, f"the command did not end:\n{output.decode()}"
+            chunk = os.read(terminal, 65536)
+            if not chunk:
+                break
+            output += chunk
+            if output.endswith(PROMPT.encode()):
+                os.write(terminal, b"y\n")
+                deadline = time.monotonic() + SECONDS
+    return output
+
+
+def _is_excerpt(shown: str, printed: str) -> bool:
+    """Check whether a page leaves lines out with ``…``, and shows the others as printed, whatever their hashes."""
+    parts = re.split(r"^…\n", _HASH.sub("HASH", shown), flags=re.MULTILINE)
+    pattern = r"(?:.*\n)+".join(map(re.escape, parts))
+    return len(parts) > 1 and re.fullmatch(pattern, _HASH.sub("HASH", printed)) is not None
 
 
 def _swapped(text: str, hashes: dict[str, str]) -> str:

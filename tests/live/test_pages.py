@@ -63,7 +63,7 @@ def _empty(server: Server, keeping: set[str]) -> None:
 @pytest.fixture
 def reader(empty: list[LocalCluster], tmp_path: Path, guide: str) -> Reader:
     file = tmp_path / "kubeconfig"
-    file.write_text(json.dumps(_kubeconfig(empty)), encoding="utf-8")
+    file.write_text(json.dumps(merge_kubeconfigs(empty)), encoding="utf-8")
     programs = {"kubectl": tools.need("kubectl", CLIENTS[MINOR]).path}
     environment = {
         "HOME": str(tmp_path / "home"),
@@ -81,7 +81,7 @@ def reader(empty: list[LocalCluster], tmp_path: Path, guide: str) -> Reader:
     return Reader(tmp_path / "repo", programs, environment, rewrites=wants_rewriting())
 
 
-def _kubeconfig(clusters: list[LocalCluster]) -> object:
+def merge_kubeconfigs(clusters: list[LocalCluster]) -> object:
     """Return one kubeconfig with the contexts that pages name."""
     read = [json.loads(cluster.kubeconfig.read_text(encoding="utf-8")) for cluster in clusters]
     return {

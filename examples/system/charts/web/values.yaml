@@ -1,0 +1,8 @@
+replicaCount: 1
+image:
+  repository: nginx
+  tag: ""
+database:
+  host: ""
+  password: ""
+apiToken: ""
