@@ -20,6 +20,8 @@ ALLOWED = {
     "re.findall(BRACKETED_SEGMENT, note)",
     # The hint explains this term, so it is needed exactly if a message uses it.
     "JOB_LOG in row.reason.text",
+    # This cause is one of two fixed words, and no message.
+    "awaited.cause == 'missing'",
 }
 
 
