@@ -181,8 +181,23 @@ def _preview_unless_waiting(
         if result.preview:
             _close_plan(result.preview)
 
-    row = build_failed_row(stack, resolution.as_failure(), drift=request.drift)
+    failure = _find_retired_source(job, stack, resolution) or resolution.as_failure()
+    row = build_failed_row(stack, failure, drift=request.drift)
     return PreviewResult(replace(row, destination=job.destination(stack)))
+
+
+def _find_retired_source(job: Job, stack: Stack, resolution: Resolution) -> Failure | None:
+    """Fail a destroy that would wait for the output of a stack which is destroyed too."""
+    for setting in stack.settings if stack.destroy else ():
+        if setting.key not in resolution.values and job.stacks_by_id[setting.stack].destroy:
+            what = (
+                f"set.{setting.key} reads the output {setting.output} of {setting.stack}, "
+                "which is gone because that stack has `destroy`"
+            )
+            next_step = "Set it to a literal until this stack is destroyed too."
+            names = {"key": setting.key, "stack": setting.stack, "output": setting.output}
+            return Failure(Reason("preparation-failed", what, next_step, names=names))
+    return None
 
 
 def _preview_with_settings(

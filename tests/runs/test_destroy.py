@@ -79,7 +79,10 @@ def test_stacks_are_destroyed_in_reverse_order_with_the_outputs_they_had(world: 
     assert deploy(job, [OLD, app]) == [("web", "deployed"), ("old", "deployed")]
 
     outputs["old"] = Outputs({}, is_deployed=False)
-    assert preview_stack(world.job(adapter, [OLD, app]), app).state == "waiting"
+    row = preview_stack(world.job(adapter, [OLD, app]), app)
+    assert row.reason
+    assert row.reason.names == {"key": "host", "stack": "old", "output": "host"}
+    assert row.state == "preview-failed"
     previews["web"] = []
     assert preview_stack(world.job(adapter, [OLD, app]), app).state == "in-sync"
 
