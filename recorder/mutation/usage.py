@@ -11,7 +11,15 @@ from recorder.mutation.sources import Source
 from sluiceway.adapters.base import Adapter
 
 SETUP_METHODS: Final = frozenset(
-    {"propose", "embedded_files", "job_steps", "usual_values", "check_job", "warnings"}
+    {
+        "propose",
+        "embedded_files",
+        "job_steps",
+        "usual_values",
+        "usual_protections",
+        "check_job",
+        "warnings",
+    }
 )
 """The methods of an adapter that only ``init`` and ``check`` call."""
 
