@@ -15,6 +15,7 @@ from pathlib import Path
 
 from recorder import pins, store
 from recorder.inputs import InputsRunner
+from recorder.internals import Internals, InternalsRunner
 from recorder.scenarios.check import Checkouts, check_scenario
 from recorder.scenarios.model import Scenario
 from recorder.scenarios.player import Player, StackResult
@@ -173,6 +174,8 @@ class _Replayer:
         run.player.show_values = self.scenario.show_values
         run.player.wants_values = self.scenario.values and not self.old_format
         run.player.old_format = self.old_format
+        if self.scenario.show_internals and not self.old_format:
+            run.collect_internals()
         try:
             run.play(discovered)
         except Exception as error:
@@ -205,6 +208,10 @@ class _Replayer:
                 row_with_all_values=rows_with_all_values.get(stack_id),
             )
             snapshots.append(snapshot)
+
+        # All stacks of a job share one masker, so this is written once for the step.
+        if run.internals and snapshots:
+            snapshots[-1].data["internals"] = run.internals.to_data()
         return snapshots
 
     def _replay_with_all_values(
@@ -264,6 +271,7 @@ class _StepRun:
         self.replay = Replay(recording, recording.step(step.name))
         self.printed: dict[str, PrintedOutput] = defaultdict(PrintedOutput)
         self.log_lines: list[str] = []
+        self.internals: Internals | None = None
         self._capture_inputs = capture_inputs
         self.player = Player(
             root=self.replay.root,
@@ -272,6 +280,10 @@ class _StepRun:
             scratch=scratch,
             on_output=self._collect_output,
         )
+
+    def collect_internals(self) -> None:
+        self.internals = self.player.masker = Internals()
+        self.player.on_preview = self.internals.add_preview
 
     def play(self, discovered: Discovered | None) -> None:
         with closing(self.replay):
@@ -288,12 +300,12 @@ class _StepRun:
         relay_diff = partial(self.player.relay, stack, "diff")
         with self.replay.runner(
             stack, private=private, relay=relay_stderr, shown=relay_diff
-        ) as runner:
-            inputs = self.printed[stack.id].inputs
+        ) as replaying_runner:
+            runner: Runner = replaying_runner
             if self._capture_inputs:
-                yield InputsRunner(runner, private, inputs, mask=self.player.masker.mask)
-            else:
-                yield runner
+                inputs = self.printed[stack.id].inputs
+                runner = InputsRunner(runner, private, inputs, mask=self.player.masker.mask)
+            yield InternalsRunner(runner, self.internals) if self.internals else runner
 
     def _collect_output(self, stack: Stack, channel: Channel, text: str) -> None:
         text = make_encodable(self._replace_temporary_paths(text), "utf-8")

@@ -38,6 +38,7 @@ _KEYS: Final = (
     "git",
     "showValues",
     "showInputs",
+    "showInternals",
     "values",
     "stacks",
     "steps",
@@ -71,6 +72,8 @@ class Scenario:
     """Globs that replace ``dashboard.showValues``. They affect snapshots but not recordings."""
     show_inputs: bool = False
     """Whether snapshots include the private files that commands name. Recordings never do."""
+    show_internals: bool = field(default=False, kw_only=True)
+    """Whether snapshots summarise the masked values, and how each command is run."""
     values: bool = field(default=False, kw_only=True)
     """Whether snapshots have the values of ``--values``, and all that ``showValues`` could show."""
     git: bool = field(default=False, kw_only=True)
@@ -105,6 +108,7 @@ class Scenario:
             pods="pods" in fields and fields["pods"].one_of(("ready", "pending")) == "ready",
             show_values=fields["showValues"].strings() if "showValues" in fields else None,
             show_inputs=parse_flag(fields, "showInputs"),
+            show_internals=parse_flag(fields, "showInternals"),
             values=parse_flag(fields, "values"),
             git=parse_flag(fields, "git"),
             document=document,

@@ -68,6 +68,8 @@ class Player(Host):
     adapter_lookup: AdapterLookup = find_adapter
     on_output: Callable[[Stack, Channel, str], None] = _discard_output
     """Receives what a job would print, after masking."""
+    on_preview: Callable[[Preview], None] = lambda _preview: None
+    """Receives each preview as the adapter returned it."""
     show_values: tuple[str, ...] | None = None
     """Globs that replace the repo's ``dashboard.showValues``."""
     shows_all_values: bool = False
@@ -124,7 +126,7 @@ class Player(Host):
             repository=self.repository,
             former_repositories=discovered.config.former_repositories,
             seal_key=self.environment(self._first_stack).get(SEAL_KEY, ""),
-            observe=self._remember_shape,
+            observe=self._observe_preview,
             requests=_MAX_PARALLEL_REQUESTS if step.parallel else 1,
             scanning=step.parallel and step.action in ("preview", "drift"),
             wait=step.wait,
@@ -134,9 +136,10 @@ class Player(Host):
             return job
         return replace(job, shows=self._make_value_filter(discovered.config.dashboard.show_values))
 
-    def _remember_shape(self, stack: Stack, preview: Preview | Failure) -> None:
+    def _observe_preview(self, stack: Stack, preview: Preview | Failure) -> None:
         if isinstance(preview, Preview):
             self._shapes[stack.id] = preview.shape
+            self.on_preview(preview)
 
     def _make_value_filter(self, configured_globs: Iterable[str]) -> Callable[[str], bool]:
         matches = ShowValues(configured_globs if self.show_values is None else self.show_values)

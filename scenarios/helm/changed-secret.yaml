@@ -1,6 +1,7 @@
 description: The value of one key of a Secret is changed in the code.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: charts/web

@@ -3,6 +3,7 @@ description: >-
   there. An upgrade creates none, and gives the command that does.
 example: helm-cases
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: asks-for-kinds, tool: helm, options: {release: asks-for-kinds, namespace: shop, chart: ./}}
   - {path: insists, tool: helm, options: {release: insists, namespace: shop, chart: ./}}

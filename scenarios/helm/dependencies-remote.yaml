@@ -1,6 +1,7 @@
 description: A local chart depends on one from a chart repository, which was packaged with a dependency of its own.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 services: [charts]
 stacks:
   - path: charts/worker

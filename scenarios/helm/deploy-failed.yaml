@@ -3,6 +3,7 @@ description: >-
   change is still to be made.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: charts/web
     tool: helm

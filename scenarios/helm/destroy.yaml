@@ -2,6 +2,8 @@ description: >-
   Releases are destroyed. Each is named after what its row has to show, or after the reason for which it is refused.
 example: helm-cases
 repository: octo-org/shop
+values: true
+showInternals: true
 namespaces: [shop, other]
 stacks:
   - {path: gone, name: whole, tool: helm, destroy: true, protect: [Widget], options: {release: whole, namespace: shop, chart: ./, valuesFiles: [gone.yaml], createNamespace: true}}

@@ -3,6 +3,7 @@ description: >-
   rendered, or the plugin fails on them. At last the plugin is missing, and installed without its program.
 example: helm-cases
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: cases, name: masked, tool: helm, options: {release: masked, namespace: shop, chart: ./, valuesFiles: [given.yaml], ignoreDifferences: [{kind: ConfigMap, paths: [data.b]}]}}
   - {path: cases, name: uninstalled, tool: helm, options: {release: uninstalled, namespace: shop, chart: ./}}

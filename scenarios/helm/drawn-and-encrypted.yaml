@@ -2,6 +2,7 @@ description: >-
   Values that no approval can cover as they are: a chart draws them at random, or SOPS encrypted them.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: drawing

@@ -3,6 +3,7 @@ description: >-
   drifted.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: charts/web

@@ -3,6 +3,7 @@ description: >-
   restart or another spelling of a quantity, is no drift.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: edits
     tool: helm

@@ -1,6 +1,7 @@
 description: A release drifted in many ways. A deploy that repairs drift puts each of them back.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: charts/web
     tool: helm

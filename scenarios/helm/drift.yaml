@@ -3,6 +3,7 @@ description: >-
   does not set, and deletes the Service.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: charts/web

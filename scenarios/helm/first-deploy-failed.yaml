@@ -2,6 +2,7 @@ description: >-
   A quota refuses one of the objects of a new release. helm takes away what it made, and the release is new still.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: charts/web
     tool: helm

@@ -1,6 +1,7 @@
 description: The diff plugin's own diff, for a person, of a changed Secret and a changed ConfigMap.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: charts/web
     tool: helm

@@ -1,6 +1,7 @@
 description: A template renders what it finds in the cluster. Someone changes that, and the row shows it.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: charts/web
     tool: helm

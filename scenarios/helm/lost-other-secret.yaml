@@ -3,6 +3,7 @@ description: >-
   silent about changes of both, the row is not.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: charts/web

@@ -3,6 +3,7 @@ description: >-
   with near misses that stay readable. Other charts fail with values of several lines. The word `hide` must reach no log.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: secrets, tool: helm, options: {release: secrets, namespace: shop, chart: ./}}
   - {path: spellings, tool: helm, options: {release: spellings, namespace: shop, chart: ./}}

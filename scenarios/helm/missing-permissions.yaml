@@ -3,6 +3,7 @@ description: >-
   says what it could not do or check.
 example: helm-cases
 repository: octo-org/shop
+showInternals: true
 namespaces: [shop, other]
 stacks:
   - {path: cases, name: no-delete, tool: helm, options: {release: no-delete, namespace: shop, chart: ./, wait: false}}

@@ -3,6 +3,8 @@ description: >-
   without, and lists what stays.
 example: helm-basic
 repository: octo-org/shop
+values: true
+showInternals: true
 stacks:
   - path: charts/web
     tool: helm

@@ -3,6 +3,7 @@ description: >-
   with an error that is hard to tell from a chart's own words.
 example: helm-cases
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: cases, name: of-another-release, tool: helm, options: {release: of-another-release, namespace: shop, chart: ./}}
   - {path: cases, name: of-another-namespace, tool: helm, options: {release: of-another-namespace, namespace: shop, chart: ./}}

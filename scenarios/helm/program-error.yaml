@@ -1,6 +1,7 @@
 description: A template that asks for a value that is not there, then one whose text is no YAML. Nothing can be shown.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: charts/web
     tool: helm

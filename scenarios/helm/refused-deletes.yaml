@@ -3,6 +3,7 @@ description: >-
   The preview refuses, or warns, if helm would delete or take what someone else has.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: cases
     tool: helm

@@ -1,6 +1,7 @@
 description: A chart from an OCI registry. A newer version changes nothing until the stack names it.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 services: [registry]
 stacks:
   - path: .

@@ -3,6 +3,7 @@ description: >-
   deletes nothing. Otherwise the row says what the deploy starts from.
 example: helm-cases
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: cases, name: uninstalled, tool: helm, options: {release: uninstalled, namespace: shop, chart: ./}}
   - {path: cases, name: uninstalled-after-nine, tool: helm, options: {release: uninstalled-after-nine, namespace: shop, chart: ./}}

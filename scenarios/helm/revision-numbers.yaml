@@ -3,6 +3,7 @@ description: >-
   named after its case. A published chart can't be searched, so signs decide whether it gets a dry run.
 example: helm-cases
 repository: octo-org/shop
+showInternals: true
 services: [charts]
 stacks:
   - {path: cases, name: in-a-value, tool: helm, options: {release: in-a-value, namespace: shop, chart: ./}}

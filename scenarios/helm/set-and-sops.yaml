@@ -3,6 +3,7 @@ description: >-
   no hash.
 example: helm-cases
 repository: octo-org/shop
+showInternals: true
 services: [charts]
 values: true
 stacks:

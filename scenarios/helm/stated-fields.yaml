@@ -3,6 +3,7 @@ description: >-
   are on the row. Its crds differ from the cluster's in each way that counts, and in some that don't.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - {path: cases, tool: helm, options: {release: cases, namespace: shop, chart: ./}}

@@ -1,6 +1,7 @@
 description: A template draws a value anew each time that it is rendered. The row says so, and the chart is deployed.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: charts/web
     tool: helm

@@ -1,6 +1,7 @@
 description: A value and the image of a deployed release are changed in the code.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: charts/web

@@ -2,6 +2,7 @@ description: >-
   A value is changed again after the row was seen. The row reads the same and has another hash; a comment changes neither.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: charts/web

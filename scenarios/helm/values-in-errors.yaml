@@ -3,6 +3,7 @@ description: >-
   context, a name or a file that helm can't use. The job has variables that look as if they chose a context.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: quoting, tool: helm, options: {release: quoting, namespace: shop, chart: ./, valuesFiles: [given.yaml]}}
   - {path: secrets, tool: helm, options: {release: secrets, namespace: shop, chart: ./}}

@@ -1,6 +1,7 @@
 description: The cluster stops serving an API version. The chart is corrected, the stored release still has it.
 example: helm-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: charts/web
     tool: helm

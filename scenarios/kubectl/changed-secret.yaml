@@ -1,6 +1,7 @@
 description: One value of a Secret changes, one is added, and so does a label, which is no secret.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: app

@@ -3,6 +3,7 @@ description: >-
   or goes back to its default, although its dry run shows nothing.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: app

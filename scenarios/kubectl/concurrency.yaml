@@ -3,6 +3,7 @@ description: >-
   same: also of one that was applied client-side and loses a label with its first server-side apply.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: many
     tool: kubectl

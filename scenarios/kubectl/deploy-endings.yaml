@@ -3,6 +3,7 @@ description: >-
   part, or a takeover has to end a former deployer's share. Each step is named after its case.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 showInputs: true
 stacks:
   - {path: forced.yaml, tool: kubectl, options: {namespace: shop, forceConflicts: true, ignoreDifferences: [{kind: ConfigMap, name: fine-ignored, paths: [data.c]}]}}

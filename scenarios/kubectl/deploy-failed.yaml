@@ -1,6 +1,7 @@
 description: A quota lets the dry run of each object pass, and refuses the second one of the deploy. Half is deployed.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: app
     tool: kubectl

@@ -3,6 +3,7 @@ description: >-
   and while a living stack has the same objects or can't be read.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: main.yaml, tool: kubectl, options: {prune: true, fieldManager: main}, deployTimeout: 1}
   - {path: old-name.yaml, tool: kubectl, options: {namespace: shop, prune: true}}

@@ -1,6 +1,7 @@
 description: Someone scales the Deployment while its image changes in the code. Only the first is drift.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: app

@@ -3,6 +3,7 @@ description: >-
   deleted by hand, and a create that can't be told from one.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: data.yaml, tool: kubectl, options: {prune: true}, protect: [Secret, PersistentVolumeClaim]}
   - {path: qualifies.yaml, tool: kubectl, options: {namespace: shop}, autoDeploy: [{op: update}]}

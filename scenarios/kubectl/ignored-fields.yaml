@@ -2,6 +2,8 @@ description: >-
   The manifests change fields that are left to others, and fields beside them. Only the latter are on the row.
 example: kubernetes-basic
 repository: octo-org/shop
+values: true
+showInternals: true
 stacks:
   - {path: main.yaml, tool: kubectl, options: {namespace: shop}}
 steps:

@@ -1,6 +1,7 @@
 description: A kustomization names a patch target that its resources do not hold.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: tools
     tool: kubectl

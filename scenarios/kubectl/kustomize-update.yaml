@@ -1,6 +1,7 @@
 description: A deployed kustomization gets another image tag.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: tools
     tool: kubectl

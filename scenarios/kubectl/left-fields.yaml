@@ -1,6 +1,8 @@
 description: Someone scales a Deployment whose replicas the stack leaves to others. A deploy keeps them.
 example: kubernetes-basic
 repository: octo-org/shop
+values: true
+showInternals: true
 stacks:
   - path: app
     tool: kubectl

@@ -3,6 +3,7 @@ description: >-
   applied client-side lose what is no longer stated, and notes say who holds what of the others.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - {path: main.yaml, tool: kubectl, options: {namespace: shop}}

@@ -1,6 +1,7 @@
 description: kubectl's own diff, for a person, of a changed Secret and a changed ConfigMap.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - path: app
     tool: kubectl

@@ -3,6 +3,7 @@ description: >-
   quote values in each form that is left out. The word `hide` must reach no log.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - {path: spelled.yaml, tool: kubectl, options: {namespace: shop}}

@@ -3,6 +3,7 @@ description: >-
   is named after it. No field of calm.yaml conflicts; each object of contested.yaml has a field that someone else wrote.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: calm.yaml, tool: kubectl, options: {namespace: shop, ignoreDifferences: [{kind: ConfigMap, name: ignored, paths: [data.left, data.unheld]}, {kind: Secret, name: stranded-ignored, paths: [data.c]}]}}
   - {path: contested.yaml, tool: kubectl, options: {namespace: shop, prune: true}}

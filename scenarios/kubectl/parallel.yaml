@@ -3,6 +3,7 @@ description: >-
   that someone writes during the preview is read again.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 showInputs: true
 stacks:
   - {path: eight.yaml, tool: kubectl, options: {namespace: shop}}

@@ -3,6 +3,7 @@ description: >-
   owner, and objects that the inventory names in unusual ways.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 showInputs: true
 stacks:
   - {path: definition.yaml, tool: kubectl, options: {namespace: shop, prune: true}}

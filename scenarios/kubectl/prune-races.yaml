@@ -3,6 +3,7 @@ description: >-
   permissions, or another stack takes an object over in the moment of its deletion. Each step is named after its case.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 showInputs: true
 stacks:
   - {path: main.yaml, tool: kubectl, options: {namespace: shop, prune: true}}

@@ -3,6 +3,7 @@ description: >-
   the pods of default, and not those of shop. The pods are bound to a node without a kubelet, so they never start.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 showInputs: true
 stacks:
   - {path: quick.yaml, tool: kubectl, options: {namespace: shop, prune: true}}

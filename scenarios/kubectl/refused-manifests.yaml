@@ -2,6 +2,7 @@ description: >-
   Each stack has a file that kubectl or kustomize would refuse, or read only in part. Its name says how.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: files/nul-byte.yaml, tool: kubectl}
   - {path: files/control-character.yaml, tool: kubectl}

@@ -3,6 +3,7 @@ description: >-
   stacks a policy refuses the inventory, and the garbage collector deletes a new object.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: stale-version.yaml, tool: kubectl, options: {namespace: shop}}
   - {path: managed-fields.yaml, tool: kubectl, options: {namespace: shop}}

@@ -3,6 +3,7 @@ description: >-
   invalid. A Job that can be changed in place is updated.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - {path: jobs.yaml, tool: kubectl, options: {namespace: shop, prune: true, replace: [Job]}}

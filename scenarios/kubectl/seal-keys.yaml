@@ -3,6 +3,7 @@ description: >-
   deploys that approval. Objects of other kinds that are named like the key are no key.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: main.yaml, tool: kubectl, options: {namespace: shop}}
 steps:

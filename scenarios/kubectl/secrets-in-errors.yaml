@@ -3,6 +3,7 @@ description: >-
   long secrets over lines. The snapshot also holds the files that kubectl is given, masked like the log.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 showInputs: true
 stacks:
   - {path: list-value.yaml, tool: kubectl, options: {namespace: shop}}

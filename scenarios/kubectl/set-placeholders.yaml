@@ -3,6 +3,7 @@ description: >-
   that is left, and a missing file fail their stacks.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: plain

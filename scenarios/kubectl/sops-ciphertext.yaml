@@ -3,6 +3,7 @@ description: >-
   it.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: files/whole-file.yaml, tool: kubectl}
   - {path: files/kind-encrypted.yaml, tool: kubectl}

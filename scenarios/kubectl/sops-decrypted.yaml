@@ -3,6 +3,7 @@ description: >-
   kustomization. Objects that an operator decrypts stay as they are.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: whole.yaml, tool: kubectl, options: {namespace: shop}}
   - {path: overlay, tool: kubectl, options: {namespace: shop}, set: {TAG: {env: TAG}}}

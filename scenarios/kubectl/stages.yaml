@@ -3,6 +3,7 @@ description: >-
   name says which, or what is wrong. The user ann may bind only roles that exist.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 showInputs: true
 stacks:

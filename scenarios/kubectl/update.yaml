@@ -1,6 +1,7 @@
 description: Two objects of a deployed stack are changed in the code.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - path: app

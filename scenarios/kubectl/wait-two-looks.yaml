@@ -3,6 +3,7 @@ description: >-
   played by hand, and so are the events of the Jobs.
 example: kubernetes-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: stacks/recovers.yaml, tool: kubectl, options: {wait: true}}
   - {path: stacks/fails.yaml, tool: kubectl, options: {namespace: shop, wait: true}}

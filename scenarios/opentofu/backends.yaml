@@ -3,6 +3,7 @@ description: >-
   their own, and go on to init. No http backend has an address that init accepts, so nothing is sent anywhere.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   # One file: by default, by backendConfig over a file, by a file, by a variable of a var file, and from elsewhere.
   - {path: shop, name: a-default, tool: <tool>}

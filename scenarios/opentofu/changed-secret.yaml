@@ -1,6 +1,7 @@
 description: A password changes. The row names its path alone.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:

@@ -1,6 +1,7 @@
 description: The provider makes two items and refuses the third, in words that quote its password.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:
   - write: shop/more.tf

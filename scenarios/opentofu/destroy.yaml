@@ -3,6 +3,7 @@ description: >-
   deleted by hand, share their state with a living stack, or lack their code or another stack's output.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: shop, tool: <tool>, options: {localState: true}, destroy: true}
   - {path: kept, tool: <tool>, options: {localState: true}, destroy: true}

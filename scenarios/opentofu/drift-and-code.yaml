@@ -3,6 +3,7 @@ description: >-
   writes over. The others were only spelled in another way, or the code has adopted the change.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 showValues: ['*', 'any.*', 'input.*', 'tags.*', 'tags_all.*']
 steps:

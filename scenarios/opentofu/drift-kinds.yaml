@@ -3,6 +3,7 @@ description: >-
   drifted, and another object is replaced because it reads that value.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - {path: shop, name: items, tool: <tool>, options: {localState: true, workspace: items}}

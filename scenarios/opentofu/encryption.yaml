@@ -1,6 +1,7 @@
 description: State and plan are encrypted with a passphrase from a var file. Then the passphrase is wrong.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true, varFiles: [key.tfvars]}}]
 steps:
   - write: shop/key.tfvars

@@ -2,6 +2,7 @@ description: >-
   An ephemeral variable is not in the plan, so the deploy gets the var file again. An ephemeral resource is no change.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true, varFiles: [login.tfvars]}}]
 steps:
   - write: shop/login.tfvars

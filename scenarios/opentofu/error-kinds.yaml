@@ -3,6 +3,7 @@ description: >-
   secret. Names that start with "kept" and "cut" say which is expected.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:
   - write: shop/main.tf

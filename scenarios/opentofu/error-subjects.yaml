@@ -3,6 +3,7 @@ description: >-
   Names that start with "kept" and "cut" say whether the log has the whole message.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: shop, tool: <tool>, options: {localState: true}}
   - {path: warnings, tool: <tool>, options: {localState: true}}

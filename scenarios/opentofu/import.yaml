@@ -1,6 +1,8 @@
 description: Two items that were made by hand are imported, and one of them changes as well. Their ids are values.
 example: opentofu-shelf
 repository: octo-org/shop
+values: true
+showInternals: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:
   - deploy: arranged

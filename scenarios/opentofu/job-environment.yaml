@@ -3,6 +3,7 @@ description: >-
   masked in an error, and some environments are refused.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 stacks: [{path: shop, tool: <tool>, options: {backendConfigFiles: [state.tfbackend]}}]
 steps:
   - {write: shop/state.tfbackend, text: 'workspace_dir = "states"'}

@@ -3,6 +3,7 @@ description: >-
   that the changed keys don't show.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 values: true
 showValues: ['input[*].port', 'step[*].*', 'labels[*]', 'any.*[*]']
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]

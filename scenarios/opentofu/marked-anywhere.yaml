@@ -3,6 +3,7 @@ description: >-
   are called "shown", and none that is called "hidden".
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 values: true
 showValues: ['*', 'any.*', 'input.*', 'tags.*', 'tags_all.*']
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]

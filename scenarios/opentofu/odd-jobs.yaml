@@ -3,6 +3,7 @@ description: >-
   from an env file, values that differ from plan to plan, and a tool that is killed.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: shop, tool: <tool>, envFile: job.env, options: {localState: true}}
   - {path: checkout, tool: <tool>, options: {localState: true}}

@@ -3,6 +3,7 @@ description: >-
   that appears is no change.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:

@@ -1,6 +1,7 @@
 description: A value stays and becomes secret. That is an update, and is gone after a deploy.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:

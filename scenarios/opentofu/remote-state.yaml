@@ -3,6 +3,7 @@ description: >-
   in sync.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 services: [objects]
 stacks: [{path: shop, tool: <tool>, options: {backendConfigFiles: [prod.tfbackend]}}]
 steps:

@@ -3,6 +3,7 @@ description: >-
   if a file that says "left out" is taken, or if another attribute of an object counts.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks: [{path: shop, tool: <tool>}]
 steps:
   - write: shop/main.tf

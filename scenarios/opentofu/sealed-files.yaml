@@ -3,6 +3,7 @@ description: >-
   has the same hash: only layout has changed, and files were added that nothing names.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: shop, tool: <tool>, options: {varFiles: [settings.hcl], backendConfig: {path: state.json}}}
   - {path: shop/assets/other-stack, tool: <tool>, options: {localState: true}}

@@ -3,6 +3,7 @@ description: >-
   or not. Git ignores all that is called "untracked". The hash changes if a file that says "left out" is taken.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 git: true
 stacks:
   - {path: envs/shop, name: prod, tool: <tool>, options: {backendConfig: {path: prod.json}}}

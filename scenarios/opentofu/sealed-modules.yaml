@@ -3,6 +3,7 @@ description: >-
   all files of the modules, except settings, what jobs leave behind, and other stacks.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: shop, name: prod, tool: <tool>, envFile: shop/prod.env, options: {localState: true, varFiles: [prod.hcl]}}
   - {path: shop/nested, tool: <tool>, options: {backendConfigFiles: [../nested.hcl]}}

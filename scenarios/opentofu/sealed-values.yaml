@@ -3,6 +3,7 @@ description: >-
   Both stacks have the same providers. A deploy with another hash names the covered values that differ between jobs.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: shop, name: stated, tool: <tool>, options: {localState: true, varFiles: [job.tfvars], workspace: stated}}
   - {path: shop, name: open, tool: <tool>, options: {localState: true, varFiles: [job.tfvars, open.tfvars]}}

@@ -1,6 +1,7 @@
 description: A plan fails, and a provider quotes a secret of the state. Only then are the state and the schema read.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:
   - deploy: arranged

@@ -1,6 +1,7 @@
 description: A key of a secret map changes. The provider copies the map to tags_all, and the copy is not marked.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:

@@ -3,6 +3,7 @@ description: >-
   quote a secret. Names that start with "kept" and "cut" say which is expected.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: shop, name: plan, tool: <tool>, options: {localState: true}}
   - {path: shop, name: apply, tool: <tool>, options: {localState: true, workspace: apply}}

@@ -3,6 +3,7 @@ description: >-
   hash covers them. Text arrives as it is, and an ephemeral variable reaches the apply.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 showInputs: true
 stacks:

@@ -3,6 +3,7 @@ description: >-
   secret, and encrypting one anew keeps the hash.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 showInputs: true
 stacks:

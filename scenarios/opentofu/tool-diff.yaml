@@ -1,6 +1,7 @@
 description: The tool's own plan, for a person. It hides what is marked.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:
   - deploy: arranged

@@ -1,6 +1,7 @@
 description: A value that is known only after the deploy stands in a list, a map, a set and two kinds of block.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:

@@ -3,6 +3,8 @@ description: >-
   The same row has another hash after the file changed, and the same after a comment.
 example: opentofu-basic
 repository: octo-org/shop
+values: true
+showInternals: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:
   - write: shop/more.tf

@@ -3,6 +3,7 @@ description: >-
   name says which. Most deploys have another hash, so that they change nothing.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: shop, name: in-sync, tool: <tool>, options: {localState: true, workspace: in-sync}}
   - {path: shop, name: only-drift, tool: <tool>, options: {localState: true, workspace: only-drift}}

@@ -1,6 +1,7 @@
 description: A new write-only secret is no change until its version number changes too.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:

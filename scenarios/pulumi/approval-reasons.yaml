@@ -3,6 +3,7 @@ description: >-
   has a new secret, and the last has all that an approval can't cover.
 example: pulumi-cases
 repository: octo-org/shop
+showInternals: true
 git: true
 showValues: ['*', 'outputs.*']
 steps:

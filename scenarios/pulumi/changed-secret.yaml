@@ -1,6 +1,7 @@
 description: A secret of the stack file changes. Its new ciphertext is from `pulumi config set --secret`.
 example: pulumi-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 steps:
   - outside: [pulumi, stack, init, dev, --cwd=shop]

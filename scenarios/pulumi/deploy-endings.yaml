@@ -1,6 +1,7 @@
 description: Deploys that do not end as planned. Each stack is a case, and its name says which.
 example: pulumi-cases
 repository: octo-org/shop
+showInternals: true
 steps:
   - write: lab/__main__.py
     text: |

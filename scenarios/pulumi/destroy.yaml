@@ -1,6 +1,7 @@
 description: Stacks that are retired. Each stack is a case, and its name says which.
 example: pulumi-cases
 repository: octo-org/shop
+showInternals: true
 values: true
 stacks:
   - {path: lab, name: everything, tool: pulumi, destroy: true}

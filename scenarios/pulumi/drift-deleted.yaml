@@ -1,6 +1,7 @@
 description: Someone deletes an item.
 example: pulumi-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 steps:
   - outside: [pulumi, stack, init, dev, --cwd=shop]

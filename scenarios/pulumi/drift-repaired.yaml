@@ -1,6 +1,7 @@
 description: A changed item and a deleted one are repaired.
 example: pulumi-basic
 repository: octo-org/shop
+showInternals: true
 steps:
   - outside: [pulumi, stack, init, dev, --cwd=shop]
   - outside: [pulumi, up, --yes, --skip-preview, --stack=dev, --cwd=shop]

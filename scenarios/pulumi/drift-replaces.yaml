@@ -1,6 +1,7 @@
 description: Someone moves the database. The check calls it an update, and the repair replaces it.
 example: pulumi-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 steps:
   - outside: [pulumi, stack, init, dev, --cwd=shop]

@@ -1,6 +1,7 @@
 description: The provider reads a secret back without its mark.
 example: pulumi-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 steps:
   - outside: [pulumi, stack, init, dev, --cwd=shop]

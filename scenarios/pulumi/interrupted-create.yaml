@@ -1,6 +1,7 @@
 description: A deploy was killed in the middle of a create. The next one waits until that is settled.
 example: pulumi-basic
 repository: octo-org/shop
+showInternals: true
 steps:
   - outside: [pulumi, stack, init, dev, --cwd=shop]
   - edit: shop/Pulumi.yaml

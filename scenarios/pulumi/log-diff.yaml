@@ -1,6 +1,7 @@
 description: Pulumi's own diff of a changed value and a changed secret.
 example: pulumi-basic
 repository: octo-org/shop
+showInternals: true
 steps:
   - outside: [pulumi, stack, init, dev, --cwd=shop]
   - outside: [pulumi, up, --yes, --skip-preview, --stack=dev, --cwd=shop]

@@ -1,6 +1,7 @@
 description: Every kind of change of an object or an output in one deploy. Each resource is a case, and its name says which.
 example: pulumi-cases
 repository: octo-org/shop
+showInternals: true
 values: true
 showValues: [text, shelf, 'labels.*', 'tags[*]', size]
 steps:

@@ -1,6 +1,7 @@
 description: Keys with dots, quotes and markup, a list, and a name with the separator of a URN.
 example: pulumi-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 steps:
   - outside: [pulumi, stack, init, dev, --cwd=shop]

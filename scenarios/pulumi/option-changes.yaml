@@ -1,6 +1,7 @@
 description: Changes of names, parents, providers, hooks and other options. Each resource is a case, and its name says which.
 example: pulumi-cases
 repository: octo-org/shop
+showInternals: true
 values: true
 steps:
   - write: lab/__main__.py

@@ -3,6 +3,7 @@ description: >-
   whether the program itself is random.
 example: pulumi-cases
 repository: octo-org/shop
+showInternals: true
 values: true
 showValues: [text]
 steps:

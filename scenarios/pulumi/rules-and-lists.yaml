@@ -3,6 +3,7 @@ description: >-
   its name says which.
 example: pulumi-cases
 repository: octo-org/shop
+showInternals: true
 values: true
 showValues: ['tags[*]', 'rules[*].port']
 stacks:

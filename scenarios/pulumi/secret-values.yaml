@@ -3,6 +3,7 @@ description: >-
   Each resource is a case, and its name says which.
 example: pulumi-cases
 repository: octo-org/shop
+showInternals: true
 values: true
 steps:
   - edit: lab/Pulumi.dev.yaml

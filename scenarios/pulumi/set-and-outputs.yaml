@@ -3,6 +3,7 @@ description: >-
   outputs of a third stack, for which the rows wait.
 example: pulumi-cases
 repository: octo-org/shop
+showInternals: true
 showInputs: true
 values: true
 stacks:

@@ -1,6 +1,8 @@
 description: An update triggers an action, which the plan lists apart from the changes of objects.
 example: opentofu-shelf
 repository: octo-org/shop
+values: true
+showInternals: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:
   - write: shop/more.tf

@@ -177,3 +177,18 @@ def test_show_inputs_adds_masked_inputs_to_the_snapshot(tmp_path):
     ]
     assert inputs.count("  kind: Secret") == 1
     assert {"    password: ***", "    token: ***", "    second: ***"} <= set(inputs)
+
+
+def test_show_internals_notices_a_secret_that_nothing_prints(tmp_path, monkeypatch):
+    copy_scenarios(tmp_path, "named-lines")
+    scenario_file = tmp_path / "scenarios/kubectl/named-lines.yaml"
+    assert "internals" not in first_stack("named-lines", tmp_path).data
+
+    edit(scenario_file, "steps:", "showInternals: true\nsteps:")
+    before = first_stack("named-lines", tmp_path).data
+    monkeypatch.setattr("sluiceway.adapters.kubectl.manifests.rendering.secret_values", lambda _manifests: ["another"])
+    after = first_stack("named-lines", tmp_path).data
+
+    assert any(line.startswith("kubectl diff ") and " cut=" in line for line in before["internals"]["commands"])
+    assert before.pop("internals")["secrets"] != after.pop("internals")["secrets"]
+    assert before == after
