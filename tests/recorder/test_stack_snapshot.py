@@ -33,11 +33,14 @@ def test_scenario_can_override_the_repos_show_values(tmp_path):
     assert "~ spec.replicas: 2 → 3" in "\n".join(first_stack("named-lines").text)
 
     copy_scenarios(tmp_path, "named-lines")
-    edit(tmp_path / "scenarios/kubectl/named-lines.yaml", "steps:", "values: true\nshowValues: ['data[*]']\nsteps:")
+    edit(tmp_path / "scenarios/kubectl/named-lines.yaml", "steps:", "showValues: ['data[*]']\nsteps:")
     stack = first_stack("named-lines", tmp_path)
 
     assert '~ data["log-level"]: info → debug' in "\n".join(stack.text)
     assert "2 → 3" not in "\n".join(stack.text)
+
+    edit(tmp_path / "scenarios/kubectl/named-lines.yaml", "steps:", "values: true\nsteps:")
+    stack = first_stack("named-lines", tmp_path)
     assert "spec.replicas: '2' -> '3'" in stack.data["allValues"]["Deployment.apps/shop/web"]["values"]
 
 
