@@ -1,7 +1,7 @@
-"""Finds the files of a stack that are still encrypted with SOPS.
+"""Finds files that are encrypted with SOPS, and refuses those that can't be decrypted.
 
-Sluiceway doesn't decrypt, and the tools would deploy the ciphertext as if it were the value. So a
-preview fails on such a file, ``check`` reports it, and ``init`` leaves the stack out.
+Some files, such as a chart's templates, are read by the tool itself. It would deploy their
+ciphertext. So a preview fails on such a file, ``check`` reports it, and ``init`` leaves it out.
 """
 
 import os

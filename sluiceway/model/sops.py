@@ -1,6 +1,6 @@
 """Recognises files and values that are encrypted with SOPS.
 
-Sluiceway does not decrypt them, so a tool would deploy the ciphertext as if it were the value.
+A tool would deploy their ciphertext as if it were the value, so they are decrypted or refused.
 SOPS replaces each value with ``ENC[AES256_GCM,data:...]``, and adds its own metadata to the file
 under the key ``sops``.
 """
@@ -73,7 +73,7 @@ def is_metadata(node: object) -> bool:
 
 def encrypted_file_reason(file: str) -> Reason:
     """Return the reason for refusing a stack that reads the encrypted ``file``."""
-    what = f"{file} {ENCRYPTED}, and Sluiceway does not decrypt"
+    what = f"{file} {ENCRYPTED}, in a place where Sluiceway can't decrypt it"
     return Reason("preparation-failed", what, how_to_decrypt(file), names={"file": file})
 
 

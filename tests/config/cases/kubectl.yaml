@@ -75,7 +75,7 @@ as a whole:
       problem: 'options.prune: expected true or false, found a number'
     - values: ['options: {fieldManger: x}']
       problem: 'options.fieldManger: unknown key; did you mean `fieldManager`? Known here: context, namespace, recursive,
-        prune, forceConflicts, allowEmpty, fieldManager, concurrency, wait, inventoryLabels, inventoryAnnotations, ignoreDifferences'
+        prune, forceConflicts, allowEmpty, fieldManager, concurrency, wait, replace, inventoryLabels, inventoryAnnotations, ignoreDifferences'
     - values: ['options: {inventoryLabels: {sluiceway.dev/stack: x}}']
       problem: 'options.inventoryLabels["sluiceway.dev/stack"]: expected a key such as `team` or `example.com/team`; `app.kubernetes.io/managed-by`
         and `sluiceway.dev/…` are reserved'
@@ -83,7 +83,7 @@ as a whole:
       problem: 'options.recursive: expected true or false, found a number'
     - values: ['options: {showSecrets: true}']
       problem: 'options.showSecrets: unknown key. Known here: context, namespace, recursive, prune, forceConflicts, allowEmpty,
-        fieldManager, concurrency, wait, inventoryLabels, inventoryAnnotations, ignoreDifferences'
+        fieldManager, concurrency, wait, replace, inventoryLabels, inventoryAnnotations, ignoreDifferences'
     - values: ['options: {force_conflicts: true}']
       problem: 'options.force_conflicts: unknown key; did you mean `forceConflicts`? Known here: context, namespace, recursive,
-        prune, forceConflicts, allowEmpty, fieldManager, concurrency, wait, inventoryLabels, inventoryAnnotations, ignoreDifferences'
+        prune, forceConflicts, allowEmpty, fieldManager, concurrency, wait, replace, inventoryLabels, inventoryAnnotations, ignoreDifferences'

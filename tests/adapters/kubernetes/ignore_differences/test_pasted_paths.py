@@ -23,7 +23,10 @@ NEVER_IGNORED = ("apiVersion", "kind", "metadata")
 def printed(lines: Iterable[FieldLine], start: str = "") -> Iterator[str]:
     for line in lines:
         path = f"{start}.{line.name}" if start else line.name
-        yield from printed(line.below, path) if line.below else [path]
+        if line.below:
+            yield from printed(line.below, path)
+        elif line.name:  # a line without a name is about the whole object
+            yield path
 
 
 def rules(kind: str, *paths: str) -> IgnoreRules:
