@@ -1,6 +1,6 @@
 format: 2
 scenario: path-globs
-description: A glob matches the directories that have a chart, or values for a chart from elsewhere. The others are named no-….
+description: A glob matches the directories that have a chart, or values for a chart from elsewhere. The others are named "no-…".
 repository: octo-org/shop
 cluster: none
 versions: {helm: v3.18.0, helm-diff: v3.15.11}
