@@ -26,6 +26,7 @@ _CONDA_PACKAGES = {
     "kind": "kubernetes-kind",
     "tofu": "opentofu",
     "terraform": "terraform",
+    "terragrunt": "terragrunt",
     "etcd": "etcd",
     "crane": "crane",
     "rclone": "rclone",

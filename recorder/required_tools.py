@@ -34,6 +34,8 @@ def for_all_versions(home: Path) -> list[Requirement]:
         requirements += _for_helpers(tools.PLUGIN, "crane")
     if any(tool in wanted_by_tool for tool in mirror.TOOLS):
         requirements += _for_helpers(*tools.PROVIDERS, "rclone")
+    if tools.TERRAGRUNT in wanted_by_tool:
+        requirements.append(tools.WRAPPED_BY_TERRAGRUNT)
     if pulumi_home.TOOL in wanted_by_tool:
         requirements += _for_helpers(tools.PULUMI_SDK)
 
@@ -71,6 +73,8 @@ def for_recording(scenario: Scenario, version: str, cluster_kind: str) -> list[R
 
     if any(tool == "helm" for tool, _ in requirements):
         requirements += _for_helpers(tools.PLUGIN)
+    if scenario.tool == tools.TERRAGRUNT:
+        requirements.append(tools.WRAPPED_BY_TERRAGRUNT)
     requirements += _for_helpers(*list_providers(scenario))
     if scenario.needs_sops:
         requirements += _for_helpers("sops")

@@ -47,6 +47,11 @@ PULUMI_SDK = "pulumi-sdk"
 MOTO = "moto"
 """A Python with the package ``moto``, which is the fake AWS of the live tests."""
 
+TERRAGRUNT = "terragrunt"
+
+WRAPPED_BY_TERRAGRUNT = ("opentofu", "1.11.5")
+"""The tool that Terragrunt is recorded with, and its version."""
+
 FLOORS = {
     PLUGIN: PLUGIN_WANTED,
     "etcd": ">=3.5.0",
@@ -119,6 +124,7 @@ _PROGRAMS = (
         "terraform", "terraform", ("version",), "https://developer.hashicorp.com/terraform/install"
     ),
     Tool("tofu", "opentofu", ("version",), "https://opentofu.org/docs/intro/install/"),
+    Tool(TERRAGRUNT, TERRAGRUNT, ("--version",), "https://docs.terragrunt.com/"),
     Tool("pulumi", "pulumi", ("version",), "https://www.pulumi.com/docs/install/"),
     Tool(AWS_PROVIDER, AWS_PROVIDER, (), "conda-forge: the package terraform-provider-aws"),
     *(
@@ -249,6 +255,10 @@ def read_version(name: str, path: Path, environment: Mapping[str, str] = os.envi
         # A build from source prints "(devel)" as its version, and any version will do.
         return "1.0.0" if os.access(executable, os.X_OK) else None
 
+    if name == TERRAGRUNT and (version := _read_conda_version(executable)):
+        # conda-forge's build prints "latest" as its version.
+        return version
+
     cache_key = (str(executable), stat.st_mtime_ns, stat.st_size)
     if cache_key in _version_cache:
         return _version_cache[cache_key]
@@ -354,6 +364,12 @@ def _search_path(program: str, environment: Mapping[str, str]) -> list[Path]:
 
 def _keep_existing(paths: Iterable[Path]) -> list[Path]:
     return [path for path in paths if path.exists()]
+
+
+def _read_conda_version(executable: Path) -> str | None:
+    """Return the version of the conda package that is named like ``executable`` and installed it."""
+    records = executable.resolve().parents[1].glob(f"conda-meta/{executable.name}-[0-9]*.json")
+    return next((record.name.split("-")[-2] for record in records), None)
 
 
 def _read_third_party_version(

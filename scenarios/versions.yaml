@@ -4,6 +4,7 @@ kubectl: [v1.34.0, v1.37.1]
 helm: [v3.18.0, v4.3.0]
 opentofu: [v1.11.5, v1.12.6]
 terraform: [v1.14.9, v1.15.5]
+terragrunt: [v1.0.6]
 pulumi: [v3.229.0, v3.274.1]
 
 # The Kubernetes minor that a version is recorded on. For kubectl that is its own minor.
@@ -11,6 +12,7 @@ servers:
   helm: {v3: "1.34", v4: "1.37"}
   opentofu: none
   terraform: none
+  terragrunt: none
   pulumi: none
 
 # What `helm-3`, or `kubectl` in a Helm scenario, runs. Pinned, so that a new version changes no other recording.

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from recorder import tools
 
-TOOLS = ("opentofu", "terraform")
+TOOLS = ("opentofu", "terraform", "terragrunt")
 """The tools that use the mirror."""
 
 _CLI_CONFIG = """\

@@ -24,7 +24,7 @@ from recorder.scenarios.player import Player, StackResult, describe_failure
 from recorder.scenarios.steps import ActionStep, Outside, Publish, Step
 from recorder.services.charts import publish, remove_times
 from recorder.services.starting import open_services
-from recorder.tools import FLOORS, PLUGIN, PULUMI_SDK, get_tool
+from recorder.tools import FLOORS, PLUGIN, PULUMI_SDK, TERRAGRUNT, WRAPPED_BY_TERRAGRUNT, get_tool
 from recorder.yaml_lines import ScenarioError
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, ProcessRunner, Runner
@@ -246,6 +246,8 @@ class _TakePlayer:
         variables |= self.service_variables
         if self.scenario.needs_sops:
             variables["PATH"] += f":{resources.tool_directory('sops', FLOORS['sops'])}"
+        if tool == TERRAGRUNT:
+            variables["PATH"] += f":{resources.tool_directory(*WRAPPED_BY_TERRAGRUNT)}"
 
         if plugin_directory := variables.get("HELM_PLUGINS"):
             # `helm env` prints this path, and only paths inside the take have a placeholder.

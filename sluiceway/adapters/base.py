@@ -17,7 +17,7 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
-from sluiceway.model.settings import Outputs, SettingValue
+from sluiceway.model.settings import Forecast, Outputs, SettingValue
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
 
@@ -117,6 +117,13 @@ class Workplace:
     """The values of the stack's ``set``, by key. The secret ones are already masked."""
     outputs_of: Callable[[Stack], Outputs | Failure | None] = lambda _stack: None
     """Returns another stack's outputs from ``GivesOutputs``, or None if its tool has none."""
+    forecast_of: Callable[[Stack, bool], Forecast | None] = lambda _stack, _probe: None
+    """Returns what this run's preview of another stack says about its outputs, if there is one.
+
+    If the second argument is true and there is none, that stack is previewed now.
+    """
+    job_cache: dict[object, Any] = field(default_factory=dict, repr=False, compare=False)
+    """A cache for all stacks of the job, whatever their environment."""
 
     @property
     def directory(self) -> Path:
@@ -238,6 +245,11 @@ class Proposal:
     """The target that it belongs to, with which ``name`` ends."""
     is_declared: bool = False
     """Whether a file of the repo declares the stack. It may then share its path with others."""
+    path_glob: str = ""
+    """A ``path`` that matches exactly the proposals that have it.
+
+    They become one entry, and none of them is left out as a test or an example.
+    """
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,7 +3,8 @@
 Sluiceway refuses those keys for a stack whose adapter lacks the protocol. All names are public API.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Protocol, runtime_checkable
 
@@ -11,8 +12,17 @@ from sluiceway.adapters.base import FileProblem, Preview, Workplace
 from sluiceway.model.results import Failure
 from sluiceway.model.settings import Outputs
 from sluiceway.model.stacks import Stack
+from sluiceway.processes import Runner
 
-__all__ = ["Destroys", "GivesOutputs", "NamesStore", "SuggestsProtection", "TakesSettings"]
+__all__ = [
+    "DeclaresDependencies",
+    "Dependencies",
+    "Destroys",
+    "GivesOutputs",
+    "NamesStore",
+    "SuggestsProtection",
+    "TakesSettings",
+]
 
 
 @runtime_checkable
@@ -64,3 +74,27 @@ class SuggestsProtection(Protocol):
 
     def usual_protections(self, root: Path, paths: tuple[str, ...]) -> tuple[str, ...]:
         """Return the globs that ``init`` writes as ``protect``, for the stacks at ``paths``."""
+
+
+@dataclass(frozen=True, slots=True)
+class Dependencies:
+    """The stacks of the same tool that a stack's own files depend on, by ``Stack.path``."""
+
+    paths: tuple[str, ...] = ()
+    output_paths: tuple[str, ...] = ()
+    """Those of ``paths`` whose outputs it may read."""
+    is_complete: bool = True
+    """False if only the tool can tell the rest."""
+
+
+@runtime_checkable
+class DeclaresDependencies(Protocol):
+    """An adapter whose stacks name their dependencies themselves. They become ``dependsOn``."""
+
+    def dependencies(self, stack: Stack, root: Path) -> Dependencies:
+        """Return what the files plainly say, without running a tool."""
+
+    def ask_dependencies(
+        self, stacks: Sequence[Stack], root: Path, runner: Runner
+    ) -> Mapping[str, Dependencies]:
+        """Ask the tool about incomplete stacks, by id. Leave out a stack that gets no answer."""

@@ -21,6 +21,7 @@ BUILT_IN = {
     "opentofu": "sluiceway.adapters.opentofu:opentofu",
     "pulumi": "sluiceway.adapters.pulumi:adapter",
     "terraform": "sluiceway.adapters.opentofu:terraform",
+    "terragrunt": "sluiceway.adapters.opentofu.terragrunt:adapter",
 }
 
 ALWAYS_SEARCHED_TOOLS = ("pulumi",)

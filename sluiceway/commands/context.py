@@ -12,6 +12,7 @@ from sluiceway import __version__
 from sluiceway.adapters.base import working_directory
 from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.commands.errors import exception_reason, safe_traceback
+from sluiceway.commands.open_dependencies import complete_dependencies
 from sluiceway.commands.output import Output
 from sluiceway.commands.progress import LogProgress, Progress, TerminalProgress
 from sluiceway.commands.project import Project, annotate_problems, open_project
@@ -67,7 +68,7 @@ def open_context(
             closing(terminal or _plain_progress(args, log)) as progress,
         ):
             _log_project(args, project, log)
-            yield CommandContext(
+            context = CommandContext(
                 args=args,
                 project=project,
                 output=output,
@@ -76,6 +77,10 @@ def open_context(
                 signals=signals,
                 private=private,
             )
+            # A pull request's job must run no code of the stacks that it leaves out.
+            if project.open_dependency_ids and not project.replay and command != "pr-preview":
+                context.project = complete_dependencies(project, context)
+            yield context
 
 
 @dataclass(kw_only=True, eq=False)

@@ -51,6 +51,8 @@ class Project:
     """Minor warnings, which only ``check`` prints."""
     ignored: tuple[str, ...] = ()
     """The ids that ``ignore`` excludes."""
+    open_dependency_ids: tuple[str, ...] = ()
+    """The stacks that may have further dependencies, which only their tool can tell."""
 
     @property
     def deploys_disabled_by(self) -> str:
@@ -193,6 +195,7 @@ def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) 
         replay=replay,
         remarks=discovered.remarks,
         ignored=discovered.ignored,
+        open_dependency_ids=discovered.open_dependency_ids,
     )
 
 

@@ -11,6 +11,7 @@ from pathlib import Path
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.config.file_checks import check_entry_files
 from sluiceway.config.found_stacks import FoundStacks, collect_found_stacks
+from sluiceway.config.implied_dependencies import add_dependencies, find_cycle, read_dependencies
 from sluiceway.config.model import Config, Entry
 from sluiceway.config.reading import Reading, read_config
 from sluiceway.config.search import AdapterLookup
@@ -35,6 +36,8 @@ class Discovered:
     """Minor warnings, which only ``check`` prints."""
     ignored: tuple[str, ...] = ()
     """The ids that ``ignore`` excludes."""
+    open_dependency_ids: tuple[str, ...] = ()
+    """The stacks that may have further dependencies, which only their tool can tell."""
 
 
 def discover(
@@ -59,6 +62,12 @@ def discover(
     stacks = [entry.stack for entry in entries] + found_stacks.stacks
     all_ids = [entry.stack.id for entry in config.entries] + found_stacks.ids
 
+    dependencies = read_dependencies(stacks, root, find)
+    if dependencies:
+        stacks = list(add_dependencies(stacks, dependencies))
+        if cycle := find_cycle(stacks, reading.file):
+            return (cycle,)
+
     warnings: list[Problem] = []
     if should_search:
         warnings += _warn_of_unused_ignore_globs(reading, all_ids)
@@ -72,6 +81,9 @@ def discover(
         warnings=_deduplicate(warnings),
         remarks=(*found_stacks.remarks, *_warn_of_rewritten_numbers(reading)),
         ignored=tuple(filter(config.ignores, all_ids)),
+        open_dependency_ids=tuple(
+            stack_id for stack_id, declared in dependencies.items() if not declared.is_complete
+        ),
     )
 
 

@@ -1,6 +1,6 @@
 """Stacks, which are the smallest units that are previewed and deployed on their own."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
@@ -69,16 +69,24 @@ class Stack:
     destroy: bool = False
     path_glob: str = ""
     """The ``path`` of its entry, if that is a glob. Such an entry can't have ``unprotect``."""
+    implied_source_ids: tuple[str, ...] = ()
+    """The stacks whose outputs its own files read. They are also in ``depends_on``."""
 
     @property
     def source_ids(self) -> tuple[str, ...]:
-        """The stacks whose outputs ``set`` reads."""
-        return tuple(dict.fromkeys(setting.stack for setting in self.settings if setting.stack))
+        """The stacks whose outputs it reads, with ``set`` or in its own files."""
+        named_ids = [setting.stack for setting in self.settings if setting.stack]
+        return tuple(dict.fromkeys([*named_ids, *self.implied_source_ids]))
 
     @property
     def env_files(self) -> tuple[str, ...]:
         """The target's env file and the stack's own, in the order in which they apply."""
         return tuple(file for file in (self.target_env_file, self.env_file) if file)
+
+
+def find_counterparts(reader: Stack, candidates: Sequence[Stack]) -> Sequence[Stack]:
+    """Return which of the stacks at one path ``reader`` means: those of its target, or else all."""
+    return [stack for stack in candidates if stack.target == reader.target] or candidates
 
 
 @dataclass(frozen=True, slots=True)

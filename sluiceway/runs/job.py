@@ -12,6 +12,7 @@ from functools import cached_property, partial
 from pathlib import Path
 from threading import Lock
 from types import MappingProxyType
+from typing import Any
 
 from sluiceway.adapters.base import (
     Adapter,
@@ -27,14 +28,14 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.row_masking import mask_row
 from sluiceway.model.rows import Row
-from sluiceway.model.settings import Outputs, SettingValue
+from sluiceway.model.settings import Outputs, SettingValue, list_scalars
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
 from sluiceway.runs.claims import Claims, Store
 from sluiceway.runs.dependencies import DependencyGraph
 from sluiceway.runs.host import Host
 from sluiceway.runs.outputs import OutputTracker
-from sluiceway.runs.settings import Resolution, Sources, list_scalars, resolve_settings
+from sluiceway.runs.settings import Resolution, Sources, resolve_settings
 
 Settings = Mapping[str, SettingValue]
 
@@ -82,6 +83,7 @@ class Job:
     claims: Claims = field(default_factory=Claims, repr=False)
     retired_ids: set[str] = field(default_factory=set, repr=False)
     """The stacks that this job has destroyed, or has found to be gone."""
+    _adapter_cache: dict[object, Any] = field(default_factory=dict, repr=False)
     _preparation_lock: Lock = field(default_factory=Lock, repr=False)
     _version_problems: dict[str, Reason | None] = field(default_factory=dict, repr=False)
     _set_up_failures: dict[str, Failure | None] = field(default_factory=dict, repr=False)
@@ -170,6 +172,7 @@ class Job:
                 wants_facts=bool(stack.rules.protect or stack.rules.auto_deploy),
                 settings=settings,
                 outputs_of=self._find_outputs,
+                job_cache=self._adapter_cache,
                 requests=self.requests,
                 conceal=host.masker.add,
                 spare=host.masker.exempt,

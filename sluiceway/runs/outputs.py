@@ -1,36 +1,11 @@
 """Remembers the outputs of a job's stacks, and what its previews say about them."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from threading import Lock
-from typing import Literal
 
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
-from sluiceway.model.settings import Outputs
-
-
-@dataclass(frozen=True, slots=True)
-class Forecast:
-    """What a stack's pending deploy would do to its outputs."""
-
-    state: Literal["previewed", "waiting", "failed"] = "previewed"
-    changed: frozenset[str] = frozenset()
-
-    @classmethod
-    def from_row(cls, row: Row) -> "Forecast":
-        if row.state == "waiting":
-            return cls("waiting")
-        if row.state == "preview-failed":
-            return cls("failed")
-        # A destroy is refused for as long as a living stack reads its outputs.
-        if row.outcome in ("deployed", "in-sync") or row.destroys:
-            return cls()
-        return cls(changed=frozenset(row.changed_outputs))
-
-    def may_change(self, name: str) -> bool:
-        """Check one output. A stack that waits for its own inputs may change any of them."""
-        return self.state == "waiting" or name in self.changed
+from sluiceway.model.settings import Forecast, Outputs
 
 
 class OutputTracker:
@@ -56,7 +31,7 @@ class OutputTracker:
 
     def record(self, row: Row) -> None:
         """Remember a row that the job reports."""
-        self._forecasts[row.stack] = Forecast.from_row(row)
+        self._forecasts[row.stack] = _read_forecast(row)
 
     def get_forecast(self, stack_id: str) -> Forecast | None:
         """Return the forecast of the stack's last reported row, if the job has one."""
@@ -67,9 +42,20 @@ class OutputTracker:
         with self._lock("probe", stack_id):
             forecast = self._forecasts.get(stack_id) or self._probed_forecasts.get(stack_id)
             if forecast is None:
-                forecast = Forecast.from_row(preview())
+                forecast = _read_forecast(preview())
                 self._probed_forecasts[stack_id] = forecast
             return forecast
 
     def _lock(self, purpose: str, stack_id: str) -> Lock:
         return self._locks.setdefault((purpose, stack_id), Lock())
+
+
+def _read_forecast(row: Row) -> Forecast:
+    if row.state == "waiting":
+        return Forecast("waiting")
+    if row.state == "preview-failed":
+        return Forecast("failed")
+    # A destroy is refused for as long as a living stack reads its outputs.
+    if row.outcome in ("deployed", "in-sync") or row.destroys:
+        return Forecast()
+    return Forecast(changed=frozenset(row.changed_outputs))

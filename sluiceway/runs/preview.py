@@ -23,10 +23,10 @@ from sluiceway.model.results import CannotCheck, DriftFound, Failure
 from sluiceway.model.rows import Row, State
 from sluiceway.model.rules import apply_rules
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
+from sluiceway.model.settings import Forecast
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.destroy import review_destroy
 from sluiceway.runs.job import Job, Settings, unsupported_key_failure
-from sluiceway.runs.outputs import Forecast
 from sluiceway.runs.scheduling import run_when_ready
 from sluiceway.runs.settings import Resolution, Sources, seal_outputs
 from sluiceway.runs.values import replace_sides
@@ -239,10 +239,19 @@ def _ask_adapter(
     else:
         return unsupported_key_failure(stack, "destroy")
 
+    def forecast_of(source: Stack, probe: bool) -> Forecast | None:
+        sources = _find_sources(job, stack)
+        return sources.probe(source.id) if probe else sources.get_forecast(source.id)
+
     checks_drift = request.drift and not stack.destroy
     with job.open_workplace(stack, stack.preview_timeout, request.private, settings) as workplace:
         return preview(
-            replace(workplace, checks_drift=checks_drift, approved=request.approved),
+            replace(
+                workplace,
+                checks_drift=checks_drift,
+                approved=request.approved,
+                forecast_of=forecast_of,
+            ),
             keep=request.keep_plan,
         )
 

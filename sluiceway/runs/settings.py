@@ -4,7 +4,7 @@ There are no mock values. If an output is missing or about to change, the stack 
 """
 
 import json
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -13,13 +13,17 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import AwaitedOutput
 from sluiceway.model.sealing import Seals
-from sluiceway.model.settings import Outputs, Setting, SettingValue
+from sluiceway.model.settings import (
+    Forecast,
+    Outputs,
+    Setting,
+    SettingValue,
+    describe_waiting,
+    explain_unreadable_source,
+    list_scalars,
+)
 from sluiceway.model.text import join_names
 from sluiceway.processes.environment import DecryptedValue, is_own_secret
-from sluiceway.runs.outputs import Forecast
-
-SOURCE_UNREADABLE = "source-unreadable"
-"""The id of the reason of a stack whose source's outputs can't be read. It has ``names.stack``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,11 +48,7 @@ class Resolution:
     def as_failure(self) -> Failure:
         """Return the failure that stands for a waiting stack."""
         waits_for = tuple(dict.fromkeys(self.waits_for))
-        outputs = join_names([f"{item.output} of {item.stack}" for item in waits_for])
-        stack_ids = join_names(list(dict.fromkeys(item.stack for item in waits_for)))
-        reason = Reason(
-            "preparation-failed", f"It waits for outputs: {outputs}", f"Deploy {stack_ids} first."
-        )
+        reason = describe_waiting(waits_for)
         return Failure(reason, notes=tuple(dict.fromkeys(self.notes)), waits_for=waits_for)
 
 
@@ -76,19 +76,6 @@ def seal_outputs(seals: Seals, settings: Mapping[str, SettingValue]) -> Seals:
     """Make an approval cover the outputs that a stack reads, even before it has a key."""
     digests = [settings[key].seal for key in sorted(settings)]
     return replace(seals, outputs="".join(digests))
-
-
-def list_scalars(value: Any) -> Iterator[str]:
-    """Yield the strings and numbers in JSON data as text. This uses no recursion."""
-    pending = [value]
-    while pending:
-        node = pending.pop()
-        if isinstance(node, Mapping):
-            pending.extend(node.values())
-        elif isinstance(node, list | tuple):
-            pending.extend(node)
-        elif node is not None and not isinstance(node, bool):
-            yield str(node)
 
 
 def _resolve_setting(
@@ -127,7 +114,7 @@ def _resolve_output(
     source_id, name = setting.stack, setting.output
     outputs = sources.read_outputs(source_id)
     if isinstance(outputs, Failure):
-        raise StepFailed(_unreadable_source_reason(source_id, outputs.reason))
+        raise StepFailed(explain_unreadable_source(source_id, outputs.reason))
 
     output = outputs.values.get(name)
     if output is None or output.value is None:
@@ -181,12 +168,3 @@ def _require_output_to_come(setting: Setting, outputs: Outputs, sources: Sources
     what = f"set.{setting.key} reads the output {name} of {source_id}, {problem}"
     names = {"key": setting.key, "stack": source_id, "output": name}
     raise StepFailed(Reason("preparation-failed", what, next_step, names=names))
-
-
-def _unreadable_source_reason(source_id: str, cause: Reason) -> Reason:
-    return replace(
-        cause,
-        what=f"Not previewed, because the outputs of {source_id} can't be read: {cause.what}",
-        names={**cause.names, "stack": source_id},
-        id=SOURCE_UNREADABLE,
-    )

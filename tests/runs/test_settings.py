@@ -11,11 +11,10 @@ from sluiceway.model.changes import Diff
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import AwaitedOutput
 from sluiceway.model.sealing import Seals
-from sluiceway.model.settings import Output, Outputs, Setting, SettingValue
+from sluiceway.model.settings import SOURCE_UNREADABLE, Output, Outputs, Setting, SettingValue
 from sluiceway.runs.deploy import Approved, DeployOptions, deploy_stack, deploy_stacks
 from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.preview import preview_stack, preview_stacks
-from sluiceway.runs.settings import SOURCE_UNREADABLE
 from tests.fakes import CONFLICT, UPDATE, CapableAdapter, FakeAdapter, World, stack
 
 HOST = Setting("host", stack="infra", output="host")

@@ -10,6 +10,7 @@
 - ``seal/``: decides what an approval covers
 - ``job_log/``: decides how much of the tool's output is logged
 - ``code/``: reads the ``.tf`` files without running the tool
+- ``terragrunt/`` and ``wrapping``: the adapter for Terragrunt, a layer on top of all that
 """
 
 from sluiceway.adapters.opentofu.adapter import OpenTofuAdapter

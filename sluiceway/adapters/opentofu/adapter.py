@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sluiceway.adapters.base import FileProblem, JobSteps, Plan, Preview, Proposal, Workplace
 from sluiceway.adapters.builtin import BuiltInAdapter
 from sluiceway.adapters.errors import amend_failure, returns_failure
-from sluiceway.adapters.opentofu.tools import TOOLS
+from sluiceway.adapters.opentofu.tools import TERRAGRUNT, TOOLS
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.settings import Outputs
 from sluiceway.model.stacks import Destination, Stack
@@ -119,7 +119,12 @@ class OpenTofuAdapter(BuiltInAdapter):
         from sluiceway.adapters.opentofu.preview import preview_destroy
 
         with _name_missing_backend_settings(place):
-            return preview_destroy(place, keep=keep)
+            result = preview_destroy(place, keep=keep)
+        if result.diff.changes and any(other.tool == TERRAGRUNT for other in place.neighbours):
+            from sluiceway.adapters.opentofu.terragrunt.states import require_unused_state
+
+            require_unused_state(place, (TERRAGRUNT,))
+        return result
 
     @returns_failure
     def read_outputs(self, place: Workplace) -> Outputs | Failure:

@@ -14,6 +14,7 @@ from sluiceway.adapters.opentofu.code.backends import backend_arguments, get_wor
 from sluiceway.adapters.opentofu.code.modules import NO_PRIVATE_FILES, Module, PrivateFiles
 from sluiceway.adapters.opentofu.code.variables import parse_cli_args
 from sluiceway.adapters.opentofu.tools import AUTOMATION_ENV, LOGGING_VARIABLES, TOOLS
+from sluiceway.adapters.opentofu.wrapping import get_wrapping
 from sluiceway.adapters.private_files import private_tmpdir_env
 from sluiceway.adapters.versions import parse_version
 from sluiceway.model.reasons import Reason
@@ -28,7 +29,7 @@ _AUTOMATION_FLAGS = ("-input=false", "-no-color")
 
 # The tools add the flags in these variables to our command lines.
 _CLI_ARGS_VARIABLES = ("TF_CLI_ARGS", "TF_CLI_ARGS_plan", "TF_CLI_ARGS_apply", "TF_CLI_ARGS_show")
-_ALLOWED_CLI_ARGS = ("-parallelism", "-var", "-var-file", "-compact-warnings")
+ALLOWED_CLI_ARGS = ("-parallelism", "-var", "-var-file", "-compact-warnings")
 
 _FIRST_TERRAFORM_WITH_SHOW_VARIABLES = (1, 15, 0)
 
@@ -37,17 +38,20 @@ def check_cli_args(workplace: Workplace) -> None:
     """Raise ``StepFailed`` if the environment would add a flag such as ``-destroy``."""
     for variable in _CLI_ARGS_VARIABLES:
         flags = {flag for flag, _ in parse_cli_args(workplace.environment, variable)}
-        if flags.issubset(_ALLOWED_CLI_ARGS):
+        if flags.issubset(ALLOWED_CLI_ARGS):
             continue
-        allowed = f"{', '.join(_ALLOWED_CLI_ARGS[:-1])} and {_ALLOWED_CLI_ARGS[-1]}"
         reason = Reason(
             "preparation-failed",
             f"{variable} contains a flag that could change "
             f"what {TOOLS[workplace.stack.tool].program} plans or applies",
-            f"Unset it, or keep only {allowed} in it.",
+            f"Unset it, or keep only {describe_allowed_flags()} in it.",
             names={"variable": variable},
         )
         raise StepFailed(reason)
+
+
+def describe_allowed_flags() -> str:
+    return f"{', '.join(ALLOWED_CLI_ARGS[:-1])} and {ALLOWED_CLI_ARGS[-1]}"
 
 
 class Commands:
@@ -82,6 +86,8 @@ class Commands:
     @property
     def module_job_directory(self) -> Path:
         """A private directory that all stacks of the root module share during the job."""
+        if wrapping := get_wrapping(self.workplace):
+            return wrapping.scratch / "module"
         return self.job_directory / _short_digest(self.workplace.stack.path)
 
     @cached_property
@@ -143,6 +149,9 @@ class Commands:
             flags.append("-destroy")
         if not refresh:
             flags.append("-refresh=false")
+        elif get_wrapping(self.workplace):
+            # This overrides whatever Terragrunt puts before our flags.
+            flags.append("-refresh=true")
         flags.append("-lock-timeout=60s" if lock else "-lock=false")
         flags += [f"-out={plan_file}", *self._var_file_flags]
         return replace(self._build("plan", *flags, plan_file=plan_file), watch=watch)

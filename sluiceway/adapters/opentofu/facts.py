@@ -6,6 +6,7 @@ from sluiceway.adapters.opentofu.drift_detection import find_drift
 from sluiceway.adapters.opentofu.plan.secrets import prior_resources
 from sluiceway.adapters.opentofu.plan.unstated import Provisioners, find_deferred_reads
 from sluiceway.adapters.opentofu.planner import PlanRun
+from sluiceway.adapters.opentofu.wrapping import get_wrapping
 from sluiceway.model.facts import Facts
 from sluiceway.model.order import sorted_unique
 
@@ -23,6 +24,8 @@ def find_facts(run: PlanRun, provisioners: Provisioners) -> Facts:
     ]
     if any(node.head[1] == _PROGRAM_DATA_SOURCE for node in find_deferred_reads(run.content.tree)):
         code_types.append(_PROGRAM_DATA_SOURCE)
+    if wrapping := get_wrapping(run.stack.workplace):
+        code_types += wrapping.code_types
 
     return Facts(
         is_first_deploy=not _was_deployed(run),

@@ -24,7 +24,7 @@ def _prepare_backend_settings(settings: Any) -> Any:
     if not isinstance(settings, dict):
         return settings
 
-    rejected = [key for key, value in settings.items() if _is_credential(str(key), str(value))]
+    rejected = [key for key, value in settings.items() if is_credential(str(key), str(value))]
     if rejected:
         raise ValueError(
             f"has a credential in {', '.join(rejected)}, which would be visible on the command "
@@ -36,7 +36,7 @@ def _prepare_backend_settings(settings: Any) -> Any:
     }
 
 
-def _is_credential(key: str, value: str) -> bool:
+def is_credential(key: str, value: str) -> bool:
     # A malformed key is rejected later, and `kms_encryption_key` only names a key.
     if not re.fullmatch(r"\w+", key) or key == "kms_encryption_key":
         return False

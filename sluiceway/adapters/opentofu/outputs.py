@@ -27,6 +27,12 @@ from sluiceway.model.settings import Output, Outputs, Setting, SettingValue
 
 
 def read_outputs(workplace: Workplace) -> Outputs:
+    outputs, _ = read_state(workplace)
+    return outputs
+
+
+def read_state(workplace: Workplace) -> tuple[Outputs, dict[str, Any]]:
+    """Return the outputs, and the state that they are from."""
     code = _load_root_module(workplace)
     declared = frozenset(node.head[1] for node in code.nodes("output"))
     state = _read_state(workplace, code) or {}
@@ -39,7 +45,7 @@ def read_outputs(workplace: Workplace) -> Outputs:
         values[name] = Output(get_child(output, "value"), is_secret)
 
     is_deployed = bool(values or state.get("resources"))
-    return Outputs(values, is_deployed, declared, seal_key=as_string(state.get("lineage")))
+    return Outputs(values, is_deployed, declared, seal_key=as_string(state.get("lineage"))), state
 
 
 def is_state_empty(workplace: Workplace) -> bool:

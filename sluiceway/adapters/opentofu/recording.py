@@ -1,6 +1,8 @@
 """Declares what varies between two runs of OpenTofu or Terraform. Only the recorder loads this."""
 
-from sluiceway.adapters.opentofu.tools import Tool
+from dataclasses import replace
+
+from sluiceway.adapters.opentofu.tools import TERRAGRUNT, TOOLS, Tool
 from sluiceway.adapters.recording import AnyOrder, Fixed, Numbered, RecordingRules
 
 
@@ -27,3 +29,10 @@ def build_recording_rules(tool: Tool) -> RecordingRules:
         ],
         state_files=["**/*.tfstate", "**/.*.tfstate.lock.info"],
     )
+
+
+def build_terragrunt_rules() -> RecordingRules:
+    rules = build_recording_rules(TOOLS["opentofu"])
+    # Terragrunt names a working directory by two hashes of local paths.
+    hashes = Numbered("hash", r'(?<=["/])([\w-]{27}/[\w-]{27})(?![\w-])', text="unit-{n}/source")
+    return replace(rules, program=TERRAGRUNT, stand_ins=[hashes, *rules.stand_ins])

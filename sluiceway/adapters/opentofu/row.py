@@ -27,6 +27,7 @@ from sluiceway.adapters.opentofu.planner import PlanRun
 from sluiceway.adapters.opentofu.seal.analysis import PlanAnalysis
 from sluiceway.adapters.opentofu.seal.approval import Coverage, compute_coverage, describe_target
 from sluiceway.adapters.opentofu.tools import extract_json
+from sluiceway.adapters.opentofu.wrapping import get_wrapping
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.sealing import Seals
 
@@ -51,6 +52,8 @@ def build_preview(run: PlanRun) -> Preview:
     notes += analysis.outputs.describe()
 
     target = describe_target(workplace.stack, workspace, plan, analysis.row_changes)
+    if wrapping := get_wrapping(workplace):
+        target += wrapping.target
     if seal_key := workplace.seal_key or _read_lineage(run):
         coverage = compute_coverage(analysis)
         seals = Seals.keyed(seal_key, coverage.by_address(), target)

@@ -17,6 +17,9 @@ LOGGING_VARIABLES = ("TF_LOG*", "TF_TEMP_LOG_PATH")
 
 LOCK_FILE = ".terraform.lock.hcl"
 
+TERRAGRUNT = "terragrunt"
+"""The name of the program that wraps the two tools, and its value of ``stacks[].tool``."""
+
 
 @dataclass(frozen=True, slots=True)
 class Tool:

@@ -47,9 +47,9 @@ def build_entries(stacks: Proposals) -> Entries:
     groups: dict[object, dict[str, Proposal]] = {}
     tools: dict[object, str] = {}
     for index, (tool, proposal) in enumerate(stacks):
-        target = _find_target(proposal)
+        target = "" if proposal.path_glob else _find_target(proposal)
         if not target:
-            key: object = index
+            key: object = (tool, proposal.path_glob or index)
         elif proposal.name:
             key = (tool, "named", proposal.path, proposal.name.removesuffix(target))
         else:
@@ -85,7 +85,7 @@ def _find_target(proposal: Proposal) -> str:
 
 def _list_keys(tool: str, proposal: Proposal) -> dict[str, Any]:
     keys = {
-        "path": proposal.path,
+        "path": proposal.path_glob or proposal.path,
         "name": proposal.name,
         "tool": tool,
         "dependsOn": list(proposal.depends_on),

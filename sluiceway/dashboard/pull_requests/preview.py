@@ -32,6 +32,7 @@ from sluiceway.model.notes import NEEDS_APPROVAL, Note
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import Seals
+from sluiceway.model.settings import SOURCE_UNREADABLE
 from sluiceway.model.show_values import ShowValues
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import format_count, make_visible
@@ -39,7 +40,6 @@ from sluiceway.model.value_lines import without_values
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.runs.dependencies import DependencyGraph, find_readers
 from sluiceway.runs.preview import preview_stacks
-from sluiceway.runs.settings import SOURCE_UNREADABLE
 
 _NO_BASE_PREVIEW = SidePreview(Row("", "", "preview-failed"))
 """Used for a stack that exists on the default branch, but can't be previewed there."""

@@ -31,7 +31,7 @@ def test_backend_setting_changes_the_state_init_and_approval(tmp_path):
     def identity(**settings):
         place = workplace(tmp_path, backendConfig=settings, backendConfigFiles=["prod.hcl"])
         return (
-            describe_state_location(place, Module(place.directory, [".tf"])),
+            describe_state_location(place, Module(place.directory, [".tf"]), {}),
             Commands(place).init_directory,
             describe_target(place.stack, "default", {}, []),
         )

@@ -43,8 +43,12 @@ class Initialised:
 @pytest.mark.parametrize("unit", ["terragrunt.hcl", "terragrunt.hcl.json", "terragrunt.stack.hcl"])
 def test_terragrunt_is_named_and_no_kubeconfig_is_asked_for(tmp_path, unit):
     repo = Initialised(tmp_path, {f"prod/db/{unit}": "", "examples/web/all.yaml": app("web")})
-    assert (repo.stacks, "Terragrunt is not supported" in repo.printed) == ({}, True)
-    assert "prod/db: run by Terragrunt" in repo.comments
+    is_supported = unit != "terragrunt.stack.hcl"
+    assert {path: stack.tool for path, stack in repo.stacks.items()} == (
+        {"prod/db": "terragrunt"} if is_supported else {}
+    )
+    assert ("terragrunt.stack.hcl is not supported" in repo.printed) != is_supported
+    assert "Install Terragrunt" in repo.workflow
     assert not any(word in (repo.printed + repo.comments + repo.workflow).lower() for word in ("kube", "prune"))
 
 

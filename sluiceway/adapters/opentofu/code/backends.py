@@ -120,14 +120,16 @@ def resolve_for_comparison(
     return settings, uncertain_names
 
 
-def describe_state_location(workplace: Workplace, module: Module) -> str:
+def describe_state_location(
+    workplace: Workplace, module: Module, environment: Mapping[str, str]
+) -> str:
     """Return the string by which the seal identifies the stack's state.
 
     The seal's key can't do that: a copied state keeps its lineage, and a user's own key is the same
     for all stacks. Only the settings in the repo's files that locate the state count, because each
-    job may have its own endpoint and credentials.
+    job may have its own endpoint and credentials. So ``environment`` has only what files set.
     """
-    backend_type, settings = resolve_backend(workplace.stack, module, {})
+    backend_type, settings = resolve_backend(workplace.stack, module, environment)
     names = set(LOCATION_SETTINGS.get(backend_type, _GENERIC_LOCATION_SETTINGS))
     # A connection string includes credentials.
     names.discard("conn_str")

@@ -87,7 +87,7 @@ def _explain_missing_code(stack: Stack, file_names: Sequence[str]) -> str:
     if select_code_files(file_names, TOOLS["opentofu"].suffixes):
         remedy = "its *.tofu files need tool: opentofu"
     elif UNIT_FILES.intersection(file_names):
-        remedy = "Terragrunt is not supported"
+        remedy = "its terragrunt.hcl needs tool: terragrunt"
     else:
         remedy = "set path to the directory of a root module"
 

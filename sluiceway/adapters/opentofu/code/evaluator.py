@@ -9,7 +9,7 @@ a value. It looks into collections and across modules, and never claims to be ex
 """
 
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from itertools import islice, pairwise, product
 from typing import Self
 
@@ -37,9 +37,17 @@ _COMPARISON_SIGNS = frozenset("=!<>")
 
 
 class Evaluator:
-    """Evaluates expressions. ``definitions`` has the values of names such as ``var.region``."""
+    """Evaluates expressions. ``definitions`` has the values of names such as ``var.region``.
 
-    def __init__(self, definitions: Mapping[str, Expression]) -> None:
+    ``call`` returns the result of a function for some arguments, or ``UNKNOWN``.
+    """
+
+    def __init__(
+        self,
+        definitions: Mapping[str, Expression],
+        call: Callable[[str, Sequence[str]], str] | None = None,
+    ) -> None:
+        self._call = call
         self._definitions = definitions
         self._strings_by_name: dict[str, list[str]] = {}
 
@@ -103,6 +111,9 @@ class Evaluator:
             yield from self.evaluate(tokens[1:-1], depth)
         elif outline == ["format", "(", ")"]:
             yield from self._expand_format(_split(tokens[2:-1], ","), depth)
+        elif self._call and outline[1:] == ["(", ")"]:
+            arguments = [self.evaluate(item, depth) for item in _split(tokens[2:-1], ",") if item]
+            yield from (self._call(tokens[0], values) for values in product(*arguments))
         elif name in self._definitions:
             yield from self._evaluate_name(name, depth)
         else:
@@ -189,6 +200,38 @@ def find_calls(tokens: Expression, function: str) -> Iterator[list[Expression]]:
             depth -= 1
             if depth == 0:
                 yield _split(tokens[arguments_start:index], ",")
+
+
+def find_calls_at_any_depth(tokens: Expression, function: str) -> Iterator[list[Expression]]:
+    """Like ``find_calls``, but also look inside templates."""
+    pending = [(tokens, 0)]
+    while pending:
+        expression, depth = pending.pop()
+        yield from find_calls(expression, function)
+        if depth < _MAX_DEPTH:
+            templates = [token for token in expression if isinstance(token, Quoted)]
+            pending += [(_tokenize_code(text), depth + 1) for text in templates if function in text]
+
+
+def _tokenize_code(template: Quoted) -> Expression:
+    """Return the tokens of all interpolations and directives, even of those after a directive."""
+    tokens: list[str] = []
+    start = depth = 0
+    for brace in _TEMPLATE_BRACE.finditer(template):
+        if depth > 0:
+            depth += -1 if brace[0] == "}" else 1
+            if depth == 0:
+                tokens += tokenize(template[start : brace.start()])
+        elif brace[0] in ("${", "%{"):
+            start, depth = brace.end(), 1
+    return tuple(token for token in tokens if token != "\n")  # noqa: S105 - no password
+
+
+def split_list(tokens: Expression) -> list[Expression] | None:
+    """Return the items of a list literal, or None for any other expression."""
+    if _outer_symbols(tokens) != {0: "[", len(tokens) - 1: "]"} or tokens[1] == "for":
+        return None
+    return [item for item in _split(tokens[1:-1], ",") if item]
 
 
 def _as_name(tokens: Expression) -> str:

@@ -44,7 +44,6 @@ _ENVIRONMENT_VAR_FILE = re.compile(
 
 # Why a directory is left out.
 _NOT_A_ROOT_MODULE = "OpenTofu or Terraform code with neither a backend nor a lock file"
-_TERRAGRUNT_UNIT = "run by Terragrunt, which is not supported"
 _TERRAGRUNT_MODULE = (
     "modules that Terragrunt calls, or that have no backend settings of their own. As a stack, "
     "such a module would not find Terragrunt's state, and would create everything again"
@@ -69,9 +68,6 @@ _VAR_FILES_EXPLANATION = (
 )
 
 # Notices that `init` prints.
-_TERRAGRUNT_NOTICE = (
-    "Terragrunt is not supported: its units, and the modules that they call, are left out."
-)
 _PARTIAL_BACKEND_NOTICE = (
     "Some backends are partial: add the settings that the comments name before you preview."
 )
@@ -124,9 +120,6 @@ class _Repo:
 
     def find_left_out(self) -> Iterator[Proposal]:
         """Yield the directories that a user might expect as stacks, but that are not proposed."""
-        for path in sorted(self._terragrunt.units):
-            yield Proposal(path, {}, left_out=_TERRAGRUNT_UNIT, notices=(_TERRAGRUNT_NOTICE,))
-
         for path in self._uncalled_modules:
             if self._may_belong_to_terragrunt(path):
                 yield Proposal(path, {}, left_out=_TERRAGRUNT_MODULE)

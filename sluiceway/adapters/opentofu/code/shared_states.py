@@ -5,7 +5,7 @@ reason to initialise the other stacks.
 """
 
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -42,12 +42,16 @@ def check_shared_state(workplace: Workplace) -> Reason | None:
     sharing = [other.id for other in neighbours if _digest_settings(workplace, other) == own_state]
     if not sharing:
         return None
+    next_step = "Give each its own workspace, or its own backendConfig or backendConfigFiles."
+    return explain_shared_state(stack, sharing, next_step)
 
+
+def explain_shared_state(stack: Stack, sharing: Sequence[str], next_step: str = "") -> Reason:
+    """Explain that the stacks in ``sharing`` have the same state. A destroy has its own advice."""
     names = ", ".join(sharing[:_MAX_NAMED_STACKS])
     if len(sharing) > _MAX_NAMED_STACKS:
         names += f" and {len(sharing) - _MAX_NAMED_STACKS} more"
     consequence = "a deploy of one would take over the other's objects"
-    next_step = "Give each its own workspace, or its own backendConfig or backendConfigFiles."
     if stack.destroy:
         consequence = "destroying it would delete objects that are still in use"
         next_step = "If the stack was renamed, remove its old entry instead."

@@ -1,7 +1,7 @@
 """What ``sluiceway init`` proposes for ``showValues`` and ``protect`` if there are root modules."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from sluiceway.adapters.opentofu.code.modules import Module, parse_body, read_text
@@ -57,10 +57,13 @@ _REGISTRY_SOURCE = re.compile(r"(?:[\w.-]+/)?[\w-]+/[\w-]+/(?P<provider>\w+)(?:/
 
 
 def suggest_protections(
-    root: Path, paths: Sequence[str], suffixes: Sequence[str]
+    root: Path, paths: Sequence[str], suffixes: Sequence[str], generated: Iterable[str] = ()
 ) -> tuple[str, ...]:
-    """Return the types that keep data, for each provider that the root modules use."""
-    providers: set[str] = set()
+    """Return the types that keep data, for each provider that the root modules use.
+
+    ``generated`` is further code, which Terragrunt adds to them.
+    """
+    providers = set(re.findall(r'\bprovider\s++"([\w-]++)"', "\n".join(generated)))
     for path in paths:
         providers.update(_find_providers(Module(root / path, suffixes)))
 

@@ -1,4 +1,4 @@
-"""Finds Terragrunt's units and the modules that they call, so that ``init`` leaves them out.
+"""Finds Terragrunt's units and their modules, so that ``init`` proposes none as a root module.
 
 A unit is a directory with a ``terragrunt.hcl``, whose ``source`` names the module to run.
 Terragrunt supplies that module's backend. As a stack, the module would not find its state and
@@ -20,7 +20,7 @@ from sluiceway.adapters.opentofu.code.modules import parse_body, read_text
 UNIT_FILES = frozenset({"terragrunt.hcl", "terragrunt.hcl.json", "terragrunt.stack.hcl"})
 
 # The start of a remote source, such as `git::https://`, `git@` or `github.com/`.
-_REMOTE_PREFIX = re.compile(r"(?:\w++::)?(?:\w++://|git@|[\w-]++(?:\.[\w-]++)++/)")
+REMOTE_PREFIX = re.compile(r"(?:\w++::)?(?:\w++://|git@|[\w-]++(?:\.[\w-]++)++/)")
 # The start of a reference to a local of another file, such as `include.root.locals.`.
 _INCLUDED_LOCAL = re.compile(r"\b(?:include|local)\.[\w-]++\.locals\.")
 
@@ -69,7 +69,7 @@ class Terragrunt:
         # Drop a query such as `?ref=v1`.
         source = source.partition("?")[0]
 
-        remote_prefix = _REMOTE_PREFIX.match(source)
+        remote_prefix = REMOTE_PREFIX.match(source)
         if remote_prefix:
             # The URL may be that of this repo. The part after `//` is then a path from its root.
             directory = "."

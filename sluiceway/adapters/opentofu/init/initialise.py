@@ -30,6 +30,7 @@ from sluiceway.adapters.opentofu.init.providers import SharedProviders
 from sluiceway.adapters.opentofu.init.workspaces import has_remote_workspace, require_workspace
 from sluiceway.adapters.opentofu.job_log.writer import LogWriter
 from sluiceway.adapters.opentofu.tools import LOCK_FILE
+from sluiceway.adapters.opentofu.wrapping import get_wrapping
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
 
@@ -133,6 +134,8 @@ def _collect_notes(stack: InitialisedStack) -> Iterator[str]:
     workspace = get_workspace(workplace.stack, workplace.environment)
     if "workspace" not in workplace.stack.options and workspace != "default":
         yield _WORKSPACE_FROM_ENVIRONMENT
+    if wrapping := get_wrapping(workplace):
+        yield from wrapping.notes
 
 
 def _get_note_file(commands: Commands) -> Path:

@@ -5,6 +5,7 @@ invalidates existing approvals.
 """
 
 from collections.abc import Callable, Iterable, Sequence
+from copy import copy
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -17,12 +18,15 @@ from sluiceway.adapters.opentofu.code.digests import (
     expression_digest,
     module_digest,
 )
+from sluiceway.adapters.opentofu.code.hcl import Block
+from sluiceway.adapters.opentofu.code.modules import Module, parse_body
 from sluiceway.adapters.opentofu.plan.changes import PlannedChange
 from sluiceway.adapters.opentofu.plan.unstated import configured_resources, get_node
 from sluiceway.adapters.opentofu.seal.analysis import PlanAnalysis
 from sluiceway.adapters.opentofu.seal.caveats import describe_gaps, describe_varying_inputs
 from sluiceway.adapters.opentofu.seal.files import InputFiles
 from sluiceway.adapters.opentofu.seal.values import extract_strings
+from sluiceway.adapters.opentofu.wrapping import Wrapping, get_wrapping
 from sluiceway.model.stacks import Stack
 
 
@@ -49,7 +53,7 @@ class Coverage:
 
 
 def compute_coverage(analysis: PlanAnalysis) -> Coverage:
-    location = describe_state_location(analysis.workplace, analysis.root_module)
+    location = describe_state_location(analysis.workplace, analysis.root_module, {})
     inputs = {"the state's location": location}
     inputs |= analysis.outputs.unlisted_values
     for key, setting in analysis.workplace.settings.items():
@@ -65,6 +69,10 @@ def compute_coverage(analysis: PlanAnalysis) -> Coverage:
 
     if analysis.has_unstated_effects:
         inputs |= _collect_all_inputs(analysis, files)
+
+    if wrapping := get_wrapping(analysis.workplace):
+        inputs |= _collect_unit_inputs(analysis, wrapping)
+        inputs = {name: wrapping.remove_local_paths(value) for name, value in inputs.items()}
 
     covered_files, untracked_files = files.collect()
     files_digest = files.checkout.digest(covered_files)
@@ -164,6 +172,34 @@ def _collect_all_inputs(analysis: PlanAnalysis, files: InputFiles) -> dict[str, 
 
     code_digest = _digest_modules(analysis.configuration)
     return {"the code": code_digest, **_serialise(variables | data | objects)}
+
+
+def _collect_unit_inputs(analysis: PlanAnalysis, wrapping: Wrapping) -> dict[str, str]:
+    """Return all that a unit of Terragrunt is made from, as it is in any checkout."""
+    modules = dict(analysis.configuration.modules)
+    modules[()] = _remove_job_details(analysis.root_module, wrapping)
+    variable_names = analysis.values.variables.keys() - analysis.provider_only_variables
+    return {
+        **wrapping.sealed,
+        "the code": _digest_modules(Configuration(modules)),
+        **_serialise(_read_variables(analysis, variable_names)),
+    }
+
+
+def _remove_job_details(module: Module, wrapping: Wrapping) -> Module:
+    """Drop local paths, and a generated backend, of which only the state's location counts."""
+    portable = copy(module)
+    portable.files = {
+        name: wrapping.remove_local_paths(text)
+        for name, text in module.files.items()
+        if not _has_only_backend(parse_body(text, is_json=name.endswith(".json")))
+    }
+    return portable
+
+
+def _has_only_backend(body: Block) -> bool:
+    settings = [inner.type for block in body.blocks for inner in block.blocks]
+    return [block.type for block in body.blocks] == ["terraform"] and "backend" in settings
 
 
 def _read_variables(analysis: PlanAnalysis, names: Iterable[str]) -> dict[str, Any]:

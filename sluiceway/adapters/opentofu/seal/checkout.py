@@ -15,6 +15,7 @@ from sluiceway.adapters.input_files import digest_files, walk_files
 from sluiceway.adapters.opentofu.code.backends import resolve_backend
 from sluiceway.adapters.opentofu.code.modules import Module
 from sluiceway.adapters.opentofu.tools import LOCK_FILE, TOOLS
+from sluiceway.adapters.opentofu.wrapping import get_wrapping
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.repo_files import real_path, with_real_parent
 
@@ -60,6 +61,13 @@ class Checkout:
     def is_outside(self, path: Path) -> bool:
         return not path.is_relative_to(self.top)
 
+    def is_original(self, path: Path) -> bool:
+        """For Terragrunt's copy, check for a part of the real checkout that doesn't hold the unit."""
+        wrapping = get_wrapping(self._workplace)
+        if wrapping is None or wrapping.unit_directory.is_relative_to(path):
+            return False
+        return path.is_relative_to(wrapping.checkout)
+
     def is_above_top(self, directory: Path) -> bool:
         return directory != self.top and self.top.is_relative_to(directory)
 
@@ -68,8 +76,10 @@ class Checkout:
         return path.is_relative_to(self.stack_directory / ".terraform")
 
     def is_written_by_tool(self, file: Path) -> bool:
-        """Check for the lock file, a state, or the backup of a state."""
+        """Check for the lock file, a state, the backup of a state, or Terragrunt's own files."""
         if file.name == LOCK_FILE or _STATE_FILE.fullmatch(file.name):
+            return True
+        if file.name.startswith(".terragrunt-") and get_wrapping(self._workplace):
             return True
         return file.with_name(file.name.removesuffix(".backup")) in self._local_state_files
 

@@ -251,7 +251,7 @@ class InputFiles:
         if os.path.isfile(path):
             file = with_real_parent(path)
             # Such a path is a program of this machine, or a file on the machine being deployed to.
-            if text.startswith("/") and self.checkout.is_outside(file):
+            if text.startswith("/") and self._is_foreign(file):
                 return
             if file not in self.checkout.code_files and not self.checkout.is_written_by_tool(file):
                 self._add_file(file)
@@ -265,7 +265,7 @@ class InputFiles:
         return text.partition("/")[0].casefold() in self._names_by_directory[base]
 
     def _add_directory(self, directory: Path, *, has_slash: bool, is_whole: bool) -> None:
-        if self.checkout.is_outside(directory) or directory.name in GENERATED_DIRECTORIES:
+        if self._is_foreign(directory) or directory.name in GENERATED_DIRECTORIES:
             return
         if directory in self.checkout.module_directories:
             return
@@ -280,6 +280,9 @@ class InputFiles:
             # A bare word may name a directory by coincidence, so untracked files don't count.
             self._tracked_directories.add(directory)
             self._named_directories.add(directory)
+
+    def _is_foreign(self, path: Path) -> bool:
+        return self.checkout.is_outside(path) and not self.checkout.is_original(path)
 
     def _add_all_files(self, directory: Path) -> None:
         self._named_files.update(set(self.checkout.walk(directory)) - self.checkout.code_files)

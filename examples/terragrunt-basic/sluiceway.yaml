@@ -1,0 +1,3 @@
+stacks:
+  - path: live/**
+    tool: terragrunt

@@ -1,0 +1,17 @@
+"""The adapter for Terragrunt. A stack is one unit.
+
+Terragrunt copies the unit's module to a private directory and generates its files. From there on,
+the OpenTofu adapter treats that copy as a root module.
+
+- ``files``, ``checks`` and ``proposals``: what a unit's files plainly say, without a tool
+- ``commands``, ``capture`` and ``rendered``: start Terragrunt, and read its answers
+- ``dependencies`` and ``mocks``: read other units' outputs, and keep mock values out
+- ``preparation`` and ``unit``: make the copy, and run commands in it
+- ``states`` and ``approval``: check where the state is, and add to what an approval covers
+- ``steps``: preview and deploy
+"""
+
+from sluiceway.adapters.opentofu.terragrunt.adapter import TerragruntAdapter
+
+# The target of the entry point in the group `sluiceway.adapters`.
+adapter = TerragruntAdapter()

@@ -1,0 +1,117 @@
+"""Checks where a unit's state is: outside the working copy, and not that of another stack."""
+
+import shutil
+from pathlib import Path
+
+from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
+from sluiceway.adapters.opentofu.code.backends import (
+    describe_state_location,
+    get_workspace,
+    resolve_backend,
+)
+from sluiceway.adapters.opentofu.code.modules import Module
+from sluiceway.adapters.opentofu.code.shared_states import explain_shared_state, identify_state
+from sluiceway.adapters.opentofu.terragrunt.unit import Unit
+from sluiceway.adapters.opentofu.tools import TERRAGRUNT, TOOLS
+from sluiceway.model.reasons import Reason
+from sluiceway.model.stacks import Stack
+from sluiceway.repo_files import real_path
+
+_UNSAVED_STATE = "errored.tfstate"
+
+
+def require_lasting_state(workplace: Workplace, unit: Unit) -> str:
+    """Refuse a state that would go with the working copy. Return its location for the seal."""
+    copy = unit.as_root_module(workplace)
+    module = Module(copy.directory, TOOLS[copy.stack.tool].suffixes)
+    backend_type, settings = resolve_backend(copy.stack, module, copy.environment)
+
+    is_default = get_workspace(copy.stack, copy.environment) == "default"
+    setting = "path" if is_default else "workspace_dir"
+    path = settings.get(setting, "")
+    is_lasting = (
+        path.startswith("/")
+        and path.isprintable()
+        and not real_path(Path(path)).is_relative_to(unit.terragrunt.scratch)
+    )
+    if backend_type == "local" and not is_lasting:
+        cause = f"its local backend has no absolute {setting}"
+        if module.backend is None:
+            cause = "it has no backend"
+        raise StepFailed(
+            Reason(
+                "preparation-failed",
+                f"The unit's state would be lost with Terragrunt's cache, because {cause}",
+                f"Add a remote_state block with a remote backend, or with an absolute {setting} "
+                "such as one below get_terragrunt_dir().",
+            )
+        )
+    return describe_state_location(copy, module, unit.describe_environment({}))
+
+
+def register_state(workplace: Workplace, unit: Unit) -> None:
+    copy = unit.as_root_module(workplace)
+    identity = identify_state(copy.stack, copy.root, copy.environment)
+    workplace.job_cache["state", workplace.stack.id] = identity
+
+
+def require_own_state(workplace: Workplace) -> None:
+    """Refuse the state of a root module, or of a unit that this job has previewed before."""
+    stack, cache = workplace.stack, workplace.job_cache
+    identity = cache["state", stack.id]
+    if identity is None:
+        return
+
+    owner_id = cache.setdefault(("owner", identity), stack.id)
+    sharing_ids = [] if owner_id == stack.id else [owner_id]
+    modules = [other for other in workplace.neighbours if other.tool in TOOLS and not other.destroy]
+    sharing_ids += [other.id for other in modules if _identify(workplace, other) == identity]
+    if sharing_ids:
+        next_step = "Give each its own state, for example with path_relative_to_include()."
+        raise StepFailed(explain_shared_state(stack, sharing_ids, next_step))
+
+
+def require_unused_state(workplace: Workplace, tools: tuple[str, ...]) -> None:
+    """Refuse a destroy if a living stack of ``tools`` has the same state, or may have."""
+    own_identity = _identify(workplace, workplace.stack)
+    for other in workplace.neighbours:
+        if other.destroy or other.tool not in tools:
+            continue
+        identity = _identify(workplace, other)
+        if identity is None or own_identity is None:
+            what = (
+                f"It can't be told whether {other.id} has the same state, so nothing is destroyed"
+            )
+            next_step = f"Destroy it in a job in which `sluiceway preview {other.id}` works."
+            names = {"stack": other.id}
+            raise StepFailed(Reason("preparation-failed", what, next_step, names=names))
+        if identity == own_identity:
+            raise StepFailed(explain_shared_state(workplace.stack, [other.id]))
+
+
+def rescue_unsaved_state(workplace: Workplace, unit: Unit) -> tuple[str, ...]:
+    """Move a state that the backend didn't take out of the working copy. Return a note about it."""
+    unsaved = unit.directory / _UNSAVED_STATE
+    # Terragrunt has copied an older one from the unit's directory.
+    target = unit.files.directory / _UNSAVED_STATE
+    if not unsaved.is_file() or (target.is_file() and target.read_bytes() == unsaved.read_bytes()):
+        return ()
+
+    while target.exists():
+        target = target.with_name(f"newer.{target.name}")
+    unsaved.chmod(0o600)
+    shutil.move(unsaved, target)
+    return (f"the state that could not be saved is in {workplace.stack.path}/{target.name}",)
+
+
+def _identify(workplace: Workplace, stack: Stack) -> str | None:
+    key = ("state", stack.id)
+    if key not in workplace.job_cache:
+        if stack.tool == TERRAGRUNT:
+            # This prepares the unit in its own environment, and registers its state.
+            workplace.outputs_of(stack)
+        elif (environment := workplace.environment_of(stack)) is not None:
+            workplace.job_cache[key] = identify_state(stack, workplace.root, environment)
+    identity: str | None = workplace.job_cache.get(key)
+    return identity
