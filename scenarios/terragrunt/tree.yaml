@@ -4,7 +4,6 @@ description: >-
 example: terragrunt-basic
 repository: octo-org/shop
 values: true
-showInternals: true
 steps:
   - preview: recorded
   - deploy: arranged

@@ -2,7 +2,6 @@ description: >-
   Hooks, extra arguments, and units that are refused. Each unit is a case that its name describes.
 example: terragrunt-basic
 repository: octo-org/shop
-showInternals: true
 stacks:
   - {path: 'cases/*', tool: terragrunt, autoDeploy: [{op: create, type: terraform_data}]}
 steps:
@@ -23,17 +22,17 @@ steps:
       terraform {
         before_hook "lint" {
           commands = ["apply"]
-          execute  = ["sh", "-c", "echo not JSON"]
+          execute  = ["/bin/sh", "-c", "echo not JSON"]
         }
       }
-      inputs = { name = run_cmd("sh", "-c", "echo computed") }
+      inputs = { name = run_cmd("/bin/sh", "-c", "echo computed") }
   - write: cases/hook-fails/terragrunt.hcl
     text: |
       include { path = find_in_parent_folders("root.hcl") }
       terraform {
         before_hook "lint" {
           commands = ["plan"]
-          execute  = ["sh", "-c", "exit 3"]
+          execute  = ["/bin/sh", "-c", "exit 3"]
         }
       }
       inputs = { name = "case" }

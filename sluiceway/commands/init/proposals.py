@@ -191,7 +191,8 @@ def _warn_of_enclosing_programs(
 def _leave_out_samples(proposals: Proposals, root: Path) -> Proposals:
     """Leave out tests, docs and examples, unless the repo has nothing else."""
     sample_directories = {
-        proposal.path: "" if proposal.path_glob else find_sample_directory(root, proposal.path) for _tool, proposal in proposals
+        proposal.path: "" if proposal.path_glob else find_sample_directory(root, proposal.path)
+        for _tool, proposal in proposals
     }
     paths_in_use = [
         proposal.path for _tool, proposal in proposals if proposal.notices or not proposal.left_out

@@ -1,15 +1,15 @@
 """Describes what a unit adds to its module: files, hooks and commands that an approval covers."""
 
 import os
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from pathlib import Path
 
-from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.input_files import digest_files, walk_files
 from sluiceway.adapters.json_trees import as_string, canonical_string
 from sluiceway.adapters.opentofu.code.digests import block_digest, digest, expression_digest
 from sluiceway.adapters.opentofu.code.modules import list_file_names
 from sluiceway.adapters.opentofu.terragrunt.checks import list_named_files
+from sluiceway.adapters.opentofu.terragrunt.dependencies import Sources
 from sluiceway.adapters.opentofu.terragrunt.files import ConfigFile, UnitFiles, is_known
 from sluiceway.adapters.opentofu.terragrunt.rendered import Rendered
 from sluiceway.adapters.opentofu.wrapping import Wrapping
@@ -21,11 +21,10 @@ _SCRIPT_SUFFIXES = (".sh", ".bash", ".py", ".js", ".rb", ".pl", ".ps1")
 _MAX_NAMES = 3
 
 
-def describe_wrapping(
-    workplace: Workplace, files: UnitFiles, rendered: Rendered, scratch: Path, notes: Sequence[str]
-) -> Wrapping:
-    checkout = find_checkout_top(files.directory) or real_path(workplace.root)
-    notes = list(dict.fromkeys(notes))
+def describe_wrapping(sources: Sources, rendered: Rendered, scratch: Path) -> Wrapping:
+    files = sources.files
+    checkout = find_checkout_top(files.directory) or real_path(sources.workplace.root)
+    notes = list(dict.fromkeys(sources.notes))
     code_types = []
     if rendered.hooks:
         names = sorted({make_visible(as_string(hook.get("name"))) for _, hook in rendered.hooks})
@@ -46,7 +45,7 @@ def describe_wrapping(
             "the hooks": canonical_string(hooks, keep_null=True),
             "the scripts": digest_files(_list_scripts(files, checkout), files.directory),
         },
-        target=digest(commands) if commands else "",
+        target=(digest(commands) if commands else "") + sources.seal_outputs(rendered),
         notes=tuple(notes),
         code_types=tuple(code_types),
     )

@@ -52,6 +52,7 @@ _SETTINGS = {
     "TG_NO_COLOR": "true",
     "TG_LOG_LEVEL": "error",
     "TG_LOG_CUSTOM_FORMAT": "%msg",
+    "TG_LOG_SHOW_ABS_PATHS": "true",
     "TG_TF_FORWARD_STDOUT": "true",
     "TG_NO_AUTO_INIT": "true",
     "TG_NO_AUTO_RETRY": "true",

@@ -1,5 +1,6 @@
 """Decides whether a unit can be planned with the outputs that its dependencies have now."""
 
+import json
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -15,6 +16,7 @@ from sluiceway.adapters.opentofu.terragrunt.rendered import Rendered
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import AwaitedOutput
+from sluiceway.model.sealing import Seals
 from sluiceway.model.settings import Forecast, Outputs, describe_waiting
 from sluiceway.model.stacks import Stack
 
@@ -66,6 +68,20 @@ class Sources:
         """Wait for all sources that have no state. This is for a unit that can't be evaluated."""
         sources = [item for item in self.by_directory.values() if not item.outputs.is_deployed]
         self._wait_for([AwaitedOutput(source.stack.id, "", "missing") for source in sources])
+
+    def seal_outputs(self, rendered: Rendered) -> str:
+        """Seal the used outputs with their sources' keys, for a unit that has no key yet."""
+        digests: list[str] = []
+        for dependency, source in self._list_named(rendered):
+            names = self.usage.get_names(dependency)
+            used = {
+                name: json.dumps(output.value, sort_keys=True)
+                for name, output in sorted(source.outputs.values.items())
+                if name in names or "" in names
+            }
+            if source.outputs.seal_key:
+                digests += (Seals.keyed(source.outputs.seal_key, used).digests or {}).values()
+        return "".join(digests)
 
     def list_answers(self) -> list[Answer]:
         """Return the real outputs. An empty answer would make Terragrunt use mocks."""

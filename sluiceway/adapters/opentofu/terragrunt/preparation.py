@@ -280,7 +280,7 @@ def _capture(  # noqa: PLR0913 - the results of the earlier steps
         backend_flags=tuple(backend_flags or rendered.list_backend_flags()),
         answers=tuple(answers),
         wrapped_subcommands=_choose_wrapped(files, rendered, gets_credentials=gets_credentials),
-        wrapping=describe_wrapping(workplace, files, rendered, terragrunt.scratch, sources.notes),
+        wrapping=describe_wrapping(sources, rendered, terragrunt.scratch),
     )
     _conceal_credentials(workplace, unit)
     location = require_lasting_state(workplace, unit)

@@ -33,7 +33,12 @@ def propose_units(root: Path) -> list[Proposal]:
     unfit.update(units, ["."])
 
     proposals = [
-        Proposal(path, {}, explained=(_EXPLANATION,), path_glob="" if path in samples else _choose_glob(path, unfit))
+        Proposal(
+            path,
+            {},
+            explained=(_EXPLANATION,),
+            path_glob="" if path in samples else _choose_glob(path, unfit),
+        )
         for path in units
     ]
     return proposals + [
