@@ -79,6 +79,7 @@ nav:
       - kubectl.md
       - helm.md
       - opentofu.md
+      - terragrunt.md
       - pulumi.md
       - reports.md
       - json.md

@@ -2,6 +2,7 @@ description: >-
   No plan with a mock value gets a hash. The network is deployed, and each other unit is a case that its name describes.
 example: terragrunt-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: live/network, tool: terragrunt}
   - {path: 'cases/*', tool: terragrunt}

@@ -3,6 +3,7 @@ description: >-
   a destroy goes in the reverse order.
 example: terragrunt-basic
 repository: octo-org/shop
+showInternals: true
 values: true
 steps:
   - preview: recorded

@@ -2,6 +2,7 @@ description: >-
   Hooks, extra arguments, and units that are refused. Each unit is a case that its name describes.
 example: terragrunt-basic
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: 'cases/*', tool: terragrunt, autoDeploy: [{op: create, type: terraform_data}]}
 steps:

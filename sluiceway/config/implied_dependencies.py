@@ -9,7 +9,8 @@ from pathlib import Path
 from sluiceway.adapters.capabilities import DeclaresDependencies, Dependencies
 from sluiceway.config.document import printable
 from sluiceway.config.search import AdapterLookup
-from sluiceway.model.stacks import Problem, Stack, find_counterparts
+from sluiceway.model.sources import find_counterparts
+from sluiceway.model.stacks import Problem, Stack
 
 
 def read_dependencies(

@@ -1,19 +1,10 @@
 """Values that go into a stack with ``set``, and outputs that come out of one."""
 
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, Literal
-
-from sluiceway.model.reasons import Reason
-from sluiceway.model.text import join_names
-
-if TYPE_CHECKING:
-    from sluiceway.model.rows import AwaitedOutput
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any, Literal
 
 __all__ = ["Forecast", "Output", "Outputs", "Setting", "SettingValue"]
-
-SOURCE_UNREADABLE = "source-unreadable"
-"""The id of the reason of a stack whose source's outputs can't be read. It has ``names.stack``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,32 +67,3 @@ class Forecast:
     def may_change(self, name: str) -> bool:
         """Check one output. A stack that waits for its own inputs may change any of them."""
         return self.state == "waiting" or name in self.changed
-
-
-def describe_waiting(waits_for: Sequence["AwaitedOutput"]) -> Reason:
-    outputs = join_names([f"{item.output or 'those'} of {item.stack}" for item in waits_for])
-    stack_ids = join_names(list(dict.fromkeys(item.stack for item in waits_for)))
-    what = f"It waits for outputs: {outputs}"
-    return Reason("preparation-failed", what, f"Deploy {stack_ids} first.")
-
-
-def explain_unreadable_source(source_id: str, cause: Reason) -> Reason:
-    return replace(
-        cause,
-        what=f"Not previewed, because the outputs of {source_id} can't be read: {cause.what}",
-        names={**cause.names, "stack": source_id},
-        id=SOURCE_UNREADABLE,
-    )
-
-
-def list_scalars(value: Any) -> Iterator[str]:
-    """Yield the strings and numbers in JSON data as text. This uses no recursion."""
-    pending = [value]
-    while pending:
-        node = pending.pop()
-        if isinstance(node, Mapping):
-            pending.extend(node.values())
-        elif isinstance(node, list | tuple):
-            pending.extend(node)
-        elif node is not None and not isinstance(node, bool):
-            yield str(node)

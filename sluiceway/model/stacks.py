@@ -1,6 +1,6 @@
 """Stacks, which are the smallest units that are previewed and deployed on their own."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
@@ -82,11 +82,6 @@ class Stack:
     def env_files(self) -> tuple[str, ...]:
         """The target's env file and the stack's own, in the order in which they apply."""
         return tuple(file for file in (self.target_env_file, self.env_file) if file)
-
-
-def find_counterparts(reader: Stack, candidates: Sequence[Stack]) -> Sequence[Stack]:
-    """Return which of the stacks at one path ``reader`` means: those of its target, or else all."""
-    return [stack for stack in candidates if stack.target == reader.target] or candidates
 
 
 @dataclass(frozen=True, slots=True)

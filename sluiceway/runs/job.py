@@ -28,7 +28,8 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.row_masking import mask_row
 from sluiceway.model.rows import Row
-from sluiceway.model.settings import Outputs, SettingValue, list_scalars
+from sluiceway.model.settings import Outputs, SettingValue
+from sluiceway.model.sources import list_scalars
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
 from sluiceway.runs.claims import Claims, Store

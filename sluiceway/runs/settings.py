@@ -13,15 +13,8 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import AwaitedOutput
 from sluiceway.model.sealing import Seals
-from sluiceway.model.settings import (
-    Forecast,
-    Outputs,
-    Setting,
-    SettingValue,
-    describe_waiting,
-    explain_unreadable_source,
-    list_scalars,
-)
+from sluiceway.model.settings import Forecast, Outputs, Setting, SettingValue
+from sluiceway.model.sources import describe_waiting, explain_unreadable_source, list_scalars
 from sluiceway.model.text import join_names
 from sluiceway.processes.environment import DecryptedValue, is_own_secret
 

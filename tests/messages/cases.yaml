@@ -591,6 +591,24 @@ problems:
       net/main.tf: ""
       db/main.tf: ""
 
+  - says: "Units of Terragrunt:"
+    files:
+      sluiceway.yaml: |
+        stacks:
+          - {path: generated, tool: terragrunt}
+          - {path: empty, tool: terragrunt}
+          - {path: live, tool: terragrunt}
+      generated/terragrunt.stack.hcl: ""
+      empty/notes.txt: ""
+      live/terragrunt.hcl: ""
+      live/app/terragrunt.hcl: "include { path = find_in_parent_folders() }"
+
+  - says: "Units of Terragrunt that depend on each other:"
+    files:
+      sluiceway.yaml: "stacks: [{path: live/**, tool: terragrunt}]"
+      live/app/terragrunt.hcl: 'dependencies { paths = ["../db"] }'
+      live/db/terragrunt.hcl: 'dependencies { paths = ["../app"] }'
+
   - says: "Variables and var files of a root module:"
     files:
       sluiceway.yaml: |

@@ -11,7 +11,8 @@ from sluiceway.model.changes import Diff
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import AwaitedOutput
 from sluiceway.model.sealing import Seals
-from sluiceway.model.settings import SOURCE_UNREADABLE, Output, Outputs, Setting, SettingValue
+from sluiceway.model.settings import Output, Outputs, Setting, SettingValue
+from sluiceway.model.sources import SOURCE_UNREADABLE
 from sluiceway.runs.deploy import Approved, DeployOptions, deploy_stack, deploy_stacks
 from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.preview import preview_stack, preview_stacks

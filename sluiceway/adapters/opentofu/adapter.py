@@ -121,7 +121,7 @@ class OpenTofuAdapter(BuiltInAdapter):
         with _name_missing_backend_settings(place):
             result = preview_destroy(place, keep=keep)
         if result.diff.changes and any(other.tool == TERRAGRUNT for other in place.neighbours):
-            from sluiceway.adapters.opentofu.terragrunt.states import require_unused_state
+            from sluiceway.adapters.opentofu.code.shared_states import require_unused_state
 
             require_unused_state(place, (TERRAGRUNT,))
         return result

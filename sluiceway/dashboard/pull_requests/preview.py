@@ -32,8 +32,8 @@ from sluiceway.model.notes import NEEDS_APPROVAL, Note
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import Seals
-from sluiceway.model.settings import SOURCE_UNREADABLE
 from sluiceway.model.show_values import ShowValues
+from sluiceway.model.sources import SOURCE_UNREADABLE
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import format_count, make_visible
 from sluiceway.model.value_lines import without_values

@@ -75,14 +75,14 @@ def test_a_module_that_terragrunt_calls_is_no_stack_even_with_a_backend(tmp_path
         "aws/db/main.tf": s3("db"),
         "bootstrap/main.tf": s3("bootstrap"),
     }
-    assert list(Initialised(tmp_path, files).stacks) == ["bootstrap"]
+    assert list(Initialised(tmp_path, files).stacks) == ["bootstrap", "prod/db"]
 
 
 def test_root_module_in_a_terragrunt_repo_needs_its_own_backend_settings(tmp_path):
     files = {"locked/main.tf": "", f"locked/{LOCK}": "", "empty/main.tf": backend("s3"), "own/main.tf": s3("own")}
     unit = 'terraform {\n source = get_env("SOURCE")\n}'
     repo = Initialised(tmp_path / "live", {**files, "prod/terragrunt.hcl": unit})
-    assert (list(repo.stacks), "if Terragrunt calls this" in repo.comments) == (["own"], True)
+    assert (list(repo.stacks), "if Terragrunt calls this" in repo.comments) == (["own", "prod"], True)
     sample = Initialised(tmp_path / "sample", {**files, "examples/terragrunt.hcl": unit})
     assert (list(sample.stacks), "Terragrunt" in sample.printed) == (["empty", "locked", "own"], False)
 

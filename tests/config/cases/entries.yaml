@@ -90,7 +90,7 @@ all problems are told at once in the order of the file:
       digit first and last'
     - '7 stacks[0].dependsOn[0]: no stack has the id `db`: fix the id, or remove it'
     - '8 stacks[1]: has the same path and name as `stacks[0]` (line 3): give one of them another `name`'
-    - '9 stacks[1].tool: no tool has the name `helm2`; did you mean `helm`? Known tools: helm, kubectl, opentofu, pulumi, terraform'
+    - '9 stacks[1].tool: no tool has the name `helm2`; did you mean `helm`? Known tools: helm, kubectl, opentofu, pulumi, terraform, terragrunt'
     - '10 nonsense: unknown key. Known here: repository, formerRepositories, targets, stacks, drift,
         ignore, deploys, tickers, protect, hold, autoDeploy, scan, dashboard'
 

@@ -18,9 +18,6 @@ from tests.recorded import VERSIONS
 
 VERSION = VERSIONS["terragrunt"][-1][1:]
 
-NEEDED = [f"terragrunt={VERSION}"]
-"""What ``.ci/run`` installs."""
-
 
 @dataclass
 class UnitsRepo(TofuRepo):

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.opentofu.code.backends import (
     LOCATION_SETTINGS,
     find_partial_backend,
@@ -21,7 +22,7 @@ from sluiceway.adapters.opentofu.code.backends import (
 )
 from sluiceway.adapters.opentofu.code.digests import digest
 from sluiceway.adapters.opentofu.code.modules import Module, read_text
-from sluiceway.adapters.opentofu.tools import TOOLS
+from sluiceway.adapters.opentofu.tools import TERRAGRUNT, TOOLS
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 
@@ -62,6 +63,37 @@ def explain_shared_state(stack: Stack, sharing: Sequence[str], next_step: str = 
         detail="state-shared",
         names={"stack": sharing[0]},
     )
+
+
+def require_unused_state(workplace: Workplace, tools: tuple[str, ...]) -> None:
+    """Refuse a destroy if a living stack of ``tools`` has the same state, or may have."""
+    own_identity = find_state(workplace, workplace.stack)
+    for other in workplace.neighbours:
+        if other.destroy or other.tool not in tools:
+            continue
+        identity = find_state(workplace, other)
+        if identity is None or own_identity is None:
+            what = (
+                f"It can't be told whether {other.id} has the same state, so nothing is destroyed"
+            )
+            next_step = f"Destroy it in a job in which `sluiceway preview {other.id}` works."
+            names = {"stack": other.id}
+            raise StepFailed(Reason("preparation-failed", what, next_step, names=names))
+        if identity == own_identity:
+            raise StepFailed(explain_shared_state(workplace.stack, [other.id]))
+
+
+def find_state(workplace: Workplace, stack: Stack) -> str | None:
+    """Identify the state of a root module or a unit of Terragrunt, once for the job."""
+    key = ("state", stack.id)
+    if key not in workplace.job_cache:
+        if stack.tool == TERRAGRUNT:
+            # This prepares the unit in its own environment, and registers its state.
+            workplace.outputs_of(stack)
+        elif (environment := workplace.environment_of(stack)) is not None:
+            workplace.job_cache[key] = identify_state(stack, workplace.root, environment)
+    identity: str | None = workplace.job_cache.get(key)
+    return identity
 
 
 def identify_state(stack: Stack, root: Path, environment: Mapping[str, str]) -> str | None:

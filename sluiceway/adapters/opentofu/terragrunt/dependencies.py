@@ -17,7 +17,8 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.rows import AwaitedOutput
 from sluiceway.model.sealing import Seals
-from sluiceway.model.settings import Forecast, Outputs, describe_waiting
+from sluiceway.model.settings import Forecast, Outputs
+from sluiceway.model.sources import describe_waiting
 from sluiceway.model.stacks import Stack
 
 _PLACEHOLDER = "sluiceway-placeholder"

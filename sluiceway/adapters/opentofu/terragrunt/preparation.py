@@ -31,8 +31,9 @@ from sluiceway.adapters.opentofu.terragrunt.unit import Unit
 from sluiceway.adapters.opentofu.tools import TERRAGRUNT
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.settings import Outputs, explain_unreadable_source, list_scalars
-from sluiceway.model.stacks import Stack, find_counterparts
+from sluiceway.model.settings import Outputs
+from sluiceway.model.sources import explain_unreadable_source, find_counterparts, list_scalars
+from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import real_path
 
 _Value = TypeVar("_Value")

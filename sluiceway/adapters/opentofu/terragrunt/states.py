@@ -11,11 +11,14 @@ from sluiceway.adapters.opentofu.code.backends import (
     resolve_backend,
 )
 from sluiceway.adapters.opentofu.code.modules import Module
-from sluiceway.adapters.opentofu.code.shared_states import explain_shared_state, identify_state
+from sluiceway.adapters.opentofu.code.shared_states import (
+    explain_shared_state,
+    find_state,
+    identify_state,
+)
 from sluiceway.adapters.opentofu.terragrunt.unit import Unit
-from sluiceway.adapters.opentofu.tools import TERRAGRUNT, TOOLS
+from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.reasons import Reason
-from sluiceway.model.stacks import Stack
 from sluiceway.repo_files import real_path
 
 _UNSAVED_STATE = "errored.tfstate"
@@ -66,28 +69,10 @@ def require_own_state(workplace: Workplace) -> None:
     owner_id = cache.setdefault(("owner", identity), stack.id)
     sharing_ids = [] if owner_id == stack.id else [owner_id]
     modules = [other for other in workplace.neighbours if other.tool in TOOLS and not other.destroy]
-    sharing_ids += [other.id for other in modules if _identify(workplace, other) == identity]
+    sharing_ids += [other.id for other in modules if find_state(workplace, other) == identity]
     if sharing_ids:
         next_step = "Give each its own state, for example with path_relative_to_include()."
         raise StepFailed(explain_shared_state(stack, sharing_ids, next_step))
-
-
-def require_unused_state(workplace: Workplace, tools: tuple[str, ...]) -> None:
-    """Refuse a destroy if a living stack of ``tools`` has the same state, or may have."""
-    own_identity = _identify(workplace, workplace.stack)
-    for other in workplace.neighbours:
-        if other.destroy or other.tool not in tools:
-            continue
-        identity = _identify(workplace, other)
-        if identity is None or own_identity is None:
-            what = (
-                f"It can't be told whether {other.id} has the same state, so nothing is destroyed"
-            )
-            next_step = f"Destroy it in a job in which `sluiceway preview {other.id}` works."
-            names = {"stack": other.id}
-            raise StepFailed(Reason("preparation-failed", what, next_step, names=names))
-        if identity == own_identity:
-            raise StepFailed(explain_shared_state(workplace.stack, [other.id]))
 
 
 def rescue_unsaved_state(workplace: Workplace, unit: Unit) -> tuple[str, ...]:
@@ -103,15 +88,3 @@ def rescue_unsaved_state(workplace: Workplace, unit: Unit) -> tuple[str, ...]:
     unsaved.chmod(0o600)
     shutil.move(unsaved, target)
     return (f"the state that could not be saved is in {workplace.stack.path}/{target.name}",)
-
-
-def _identify(workplace: Workplace, stack: Stack) -> str | None:
-    key = ("state", stack.id)
-    if key not in workplace.job_cache:
-        if stack.tool == TERRAGRUNT:
-            # This prepares the unit in its own environment, and registers its state.
-            workplace.outputs_of(stack)
-        elif (environment := workplace.environment_of(stack)) is not None:
-            workplace.job_cache[key] = identify_state(stack, workplace.root, environment)
-    identity: str | None = workplace.job_cache.get(key)
-    return identity

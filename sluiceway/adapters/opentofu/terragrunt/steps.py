@@ -10,11 +10,11 @@ from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.input_files import FILES_CHANGED
 from sluiceway.adapters.opentofu import drift
 from sluiceway.adapters.opentofu.adapter import OpenTofuAdapter
+from sluiceway.adapters.opentofu.code.shared_states import require_unused_state
 from sluiceway.adapters.opentofu.terragrunt.approval import digest_originals
 from sluiceway.adapters.opentofu.terragrunt.preparation import prepare, read_source
 from sluiceway.adapters.opentofu.terragrunt.states import (
     require_own_state,
-    require_unused_state,
     rescue_unsaved_state,
 )
 from sluiceway.adapters.opentofu.terragrunt.unit import Unit, UnitRunner

@@ -1,0 +1,47 @@
+"""What ``set`` and the adapters share about sources: the stacks whose outputs another one reads."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from sluiceway.model.reasons import Reason
+from sluiceway.model.rows import AwaitedOutput
+from sluiceway.model.stacks import Stack
+from sluiceway.model.text import join_names
+
+SOURCE_UNREADABLE = "source-unreadable"
+"""The id of the reason of a stack whose source's outputs can't be read. It has ``names.stack``."""
+
+
+def find_counterparts(reader: Stack, candidates: Sequence[Stack]) -> Sequence[Stack]:
+    """Return which of the stacks at one path ``reader`` means: those of its target, or else all."""
+    return [stack for stack in candidates if stack.target == reader.target] or candidates
+
+
+def describe_waiting(waits_for: Sequence[AwaitedOutput]) -> Reason:
+    outputs = join_names([f"{item.output or 'those'} of {item.stack}" for item in waits_for])
+    stack_ids = join_names(list(dict.fromkeys(item.stack for item in waits_for)))
+    what = f"It waits for outputs: {outputs}"
+    return Reason("preparation-failed", what, f"Deploy {stack_ids} first.")
+
+
+def explain_unreadable_source(source_id: str, cause: Reason) -> Reason:
+    return replace(
+        cause,
+        what=f"Not previewed, because the outputs of {source_id} can't be read: {cause.what}",
+        names={**cause.names, "stack": source_id},
+        id=SOURCE_UNREADABLE,
+    )
+
+
+def list_scalars(value: Any) -> Iterator[str]:
+    """Yield the strings and numbers in JSON data as text. This uses no recursion."""
+    pending = [value]
+    while pending:
+        node = pending.pop()
+        if isinstance(node, Mapping):
+            pending.extend(node.values())
+        elif isinstance(node, list | tuple):
+            pending.extend(node)
+        elif node is not None and not isinstance(node, bool):
+            yield str(node)
