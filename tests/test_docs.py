@@ -130,7 +130,7 @@ def test_every_command_has_its_part() -> None:
 
 def test_every_mapping_of_the_file_has_its_table() -> None:
     text = (DOCS / "configuration.md").read_text(encoding="utf-8")
-    # A variant that accepts variables has the same keys. The two small mappings, and the empty one, are explained in prose.
+    # A variant that accepts variables has the same keys. The three small mappings are explained in prose.
     names = {name.removesuffix("WithVariables") for name in json_schema()["$defs"]}
     models = {"FileKeys", *names} - {"StackDrift", "SettingKeys", "UnitOptions"}
 
