@@ -51,7 +51,7 @@ def main() -> int:
             return _requests(given.ticks, Path(directory))
     if given.seed is not None:
         found, run = played(given.seed, given.steps)
-        print("\n".join([*run.told, "", *(found or ["Nothing is wrong."])]))
+        print("\n".join([*run.log, "", *(found or ["Nothing is wrong."])]))
         return bool(found)
     return _many(range(given.first, given.first + given.runs), given.steps)
 
@@ -83,7 +83,7 @@ def _many(seeds: range, steps: int) -> int:
     kinds = Counter[str]()
     for done, seed in enumerate(seeds, 1):
         found, run = played(seed, steps)
-        totals.update(ticks=len(run.ticks), deploys=len(run.world.cluster.deploys))
+        totals.update(ticks=len(run.people.ticks), deploys=len(run.world.cluster.deploys))
         totals.update(records=len(run.server.state.deployments), requests=len(run.server.exchanges))
         faults.update(fault for _, fault in run.server.faults.happened)
         totals.update(attacks=run.attacker.moves)

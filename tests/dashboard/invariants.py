@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import pairwise
 
-from sluiceway.dashboard.body import DashboardRow, parse_body
+from sluiceway.dashboard.body import DashboardRow, is_dashboard, parse_body
 from sluiceway.dashboard.body.rows import WORKING_STATES
 from sluiceway.dashboard.issue.writing import BOX_GONE
 from sluiceway.dashboard.settle import DIED_BEFORE_DEPLOY, DIED_DURING_DEPLOY
 from tests.dashboard.attacker import Attacker
 from tests.dashboard.github.standin.state import Deployment, Issue, State, Status, Version
-from tests.dashboard.world import Deploy
+from tests.dashboard.world import Deploy, World
 
 ENDED = {"success", "failure", "error", "inactive"}
 
@@ -217,3 +217,37 @@ def _is_changed(before: Version, after: Version, tick: Ticked) -> bool:
     """Tell whether a person's edit changed the row or its box."""
     then, now = _row(before, tick), _row(after, tick)
     return (then and (then.texts, then.ticked)) != (now and (now.texts, now.ticked))
+
+
+def find_false_rows(world: World, issue: Issue | None) -> Iterator[str]:
+    """Yield the rows that show what neither the commit that was scanned nor a later one would do.
+
+    What drifts is seen by the next scan.
+    """
+    board = parse_body(issue.body) if issue else None
+    if board is None or board.root is None or board.root.scan_sha not in world.codes:
+        return
+    shas = list(world.codes)
+    later = [world.codes[sha] for sha in shas[shas.index(board.root.scan_sha) :]]
+    for stack, row in board.rows.items():
+        live, codes = world.cluster.stacks[stack], {commit[stack] for commit in later}
+        if row.state == "in-sync" and live.out not in codes:
+            yield f"{stack} is in sync by its row, at {live.out} in the cluster and {codes} in the commits"
+        hashes = {world.cluster.hash(stack, code=code) for code in codes}
+        if row.state == "pending" and row.deployable and stack != "c" and row.hash not in hashes:
+            yield f"{stack} has a hash that no deploy of {codes} over {live.out} has"
+
+
+def find_stale_rows(world: World) -> Iterator[str]:
+    """Yield the rows with a wrong state. The attacker may have opened an issue that never was a dashboard."""
+    state = world.server.state
+    bodies = (issue.body for issue in state.issues if issue.author is state.bot and issue.closed is None)
+    board = parse_body(next(filter(is_dashboard, bodies), ""))
+    if set(board.rows) != set(world.cluster.stacks) or board.damaged:
+        yield f"rows of {sorted(board.rows)}, damaged {board.damaged}"
+    for stack, row in board.rows.items():
+        live = world.cluster.stacks[stack]
+        drift = stack == "c" and bool(live.drift)
+        state = "pending" if live.code != live.out else "drift" if drift else "in-sync"
+        if row.state not in {state, "queued"}:
+            yield f"{stack} is {state}, and its row says {row.state}"

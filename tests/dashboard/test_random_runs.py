@@ -10,5 +10,5 @@ from tests.dashboard.random_runs import RandomRun
 @pytest.mark.parametrize("seed", [9001, 9002, *(pytest.param(n, marks=pytest.mark.slow) for n in range(9003, 9041))])
 def test_a_random_run(seed: int, tmp_path: Path) -> None:
     run = RandomRun(seed, tmp_path)
-    assert run.play(12) == [], "\n".join(run.told)
+    assert run.play(12) == [], "\n".join(run.log)
     assert run.server.violations == []
