@@ -123,7 +123,9 @@ def _check_tools_installed(workflow: Workflow, tools: Sequence[str]) -> Iterator
         if not _is_setup_visible(job, other_steps):
             continue
 
-        for adapter in map(find_adapter, tools):
+        job_steps = [step for step in workflow.steps if step.job == job_id]
+        job_tools = [tool for tool in tools if any(step.may_start_tool(tool) for step in job_steps)]
+        for adapter in map(find_adapter, job_tools):
             if isinstance(adapter, ChecksJobs):
                 message = adapter.check_job(job["runs-on"], other_steps)
                 if message:

@@ -25,6 +25,7 @@ _COMMAND_LINE = re.compile(
          (?P<options>[^\n;&|]*)""",
     re.MULTILINE | re.VERBOSE,
 )
+_TOOL_OPTION = re.compile(r"""--tool[=\s]+["']?([\w-]+)""")
 
 # `${{ github.token }}` or `${{ secrets.GITHUB_TOKEN }}`.
 _JOB_TOKEN = re.compile(
@@ -72,6 +73,12 @@ class Step:
         if "--merge" in self.options:
             return False
         return self.command in ("auto", "scan", "apply", "pr-preview")
+
+    def may_start_tool(self, tool: str) -> bool:
+        """Like ``starts_tools``, but ``pr-preview`` starts only those that ``--tool`` names."""
+        if self.command == "pr-preview":
+            return tool in _TOOL_OPTION.findall(self.options)
+        return self.starts_tools
 
     def runs_on(self, event: str) -> bool | None:
         """Return whether the step's conditions are true on ``event``, or None if it is unknown."""

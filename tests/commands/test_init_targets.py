@@ -77,6 +77,8 @@ def test_encrypted_values_go_to_their_environment_and_the_workflow_gets_sops(tmp
     ]
     assert repo.workflow.count("name: Install sops") == 1
     assert "SOPS_AGE_KEY" in repo.printed
+    pull_request_jobs = repo.workflow.partition("# The two jobs below")[2]
+    assert ("SOPS_AGE_KEY" in pull_request_jobs, "--skip" in pull_request_jobs) == (False, True)
 
 
 def test_encrypted_manifest_is_part_of_its_stack(tmp_path):

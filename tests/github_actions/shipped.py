@@ -37,6 +37,7 @@ def workflows() -> dict[str, str]:
             Path(top, runtime, "Pulumi.yaml").write_text(f"name: app\nruntime: {runtime}\n", encoding="utf-8")
         for name, tools in {**{tool: [tool] for tool in BUILT_IN}, "all tools": BUILT_IN, "another": ["a"]}.items():
             found[f"init with {name}"] = workflow_text(steps=job_steps(Path(top), dict.fromkeys(tools, _RUNTIMES)))
+    found["init with sops"] = workflow_text(with_sops=True)
     found["init with odd names"] = workflow_text("a_b/c.d@e/f", "größe+1.0", 'a "b"/${{ c }}: #d\u2028')
     whole = {f"{name}, commented in": commented_in(text, steps=True) for name, text in found.items()}
     return found | {name: text for name, text in whole.items() if text not in found.values()}

@@ -6,6 +6,7 @@ import pytest
 
 from sluiceway.commands.init.workflow_text import job_steps, workflow_text
 from sluiceway.workflows import Stacks, check_workflows
+from tests.github_actions.shipped import commented_in
 from tests.workflows.test_checks import MANY, ROOT, SHIPPED, replace_exactly
 
 OLD_WORKFLOW, OLD_MANY, OLD_PIPELINE = (
@@ -119,6 +120,16 @@ def test_a_tool_that_the_runner_lacks_is_needed_and_init_gives_it(tmp_path: Path
     assert tool in find_warnings(tmp_path, OLD_WORKFLOW, stacks=Stacks((tool,)))["jobs.dashboard"].partition("add ")[2]
     written = workflow_text("a/sluiceway@v1", steps=job_steps(tmp_path, {tool: []}))
     assert find_warnings(tmp_path, written, stacks=Stacks((tool,))) == {}
+
+
+def test_a_pull_request_job_needs_only_the_tools_that_it_names(tmp_path: Path) -> None:
+    stacks = Stacks(("kubectl", "opentofu"))
+    steps = job_steps(tmp_path, dict.fromkeys(stacks.tools, ()))
+    written = commented_in(workflow_text("a/sluiceway@v1", steps=steps))
+    assert find_warnings(tmp_path, written, stacks=stacks) == {}
+
+    with_opentofu = replace_exactly(written, "--tool kubectl", "--tool kubectl --tool=opentofu")
+    assert list(find_warnings(tmp_path, with_opentofu, stacks=stacks)) == ['jobs["pr-preview"]']
 
 
 CHECKOUT = "uses: actions/checkout@v6"

@@ -82,8 +82,8 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
 
     proposals = propose_stacks(root)
     steps = job_steps(top or root, _group_paths_by_tool(proposals, root_from_top))
-    shared_steps = [SOPS_STEPS] if needs_sops(list_stacks(proposals), root) else []
-    workflow = workflow_text(action, branch or BRANCH, root_from_top, steps, shared_steps)
+    with_sops = needs_sops(list_stacks(proposals), root)
+    workflow = workflow_text(action, branch or BRANCH, root_from_top, steps, with_sops=with_sops)
     _write_all(
         {
             config_file: config_text(proposals, repository, root),
@@ -96,9 +96,8 @@ def run(args: Arguments, output: Output, *, force: bool, action: str | None) -> 
         output.text(f"{line}\n")
 
     output.text("\nFor the dashboard on GitHub:\n")
-    tasks = _list_dashboard_tasks(
-        root, workflow_file, action, branch, [*steps.values(), *shared_steps]
-    )
+    all_steps = [*steps.values(), SOPS_STEPS] if with_sops else list(steps.values())
+    tasks = _list_dashboard_tasks(root, workflow_file, action, branch, all_steps)
     for number, task in enumerate(tasks, 1):
         output.text(f"  {number}. {task}\n")
     return Exit.DONE

@@ -16,6 +16,7 @@ import yaml
 from sluiceway.adapters.base import JobSteps, SetsUpJobs
 from sluiceway.adapters.registry import find_adapter
 from sluiceway.commands.init.proposals import DEFAULT_TOOL
+from sluiceway.commands.init.sops import SOPS_STEPS
 
 ACTION = "YOUR.ORG/sluiceway@main"
 """The templates' placeholder for the action. Nobody can register it: logins have no dots."""
@@ -35,6 +36,10 @@ _ABOUT_UNSAFE_TOOLS = (
     "Stacks of {tools} are listed without a preview, and their credentials are left out: their "
     "preview would run any code in the branch, and could read the secrets in their state."
 )
+_ABOUT_SOPS = (
+    "The jobs get no SOPS key, since a branch could read it. Stacks with encrypted files would "
+    "fail there, so leave those out with `--skip GLOB`."
+)
 
 _SLOT = re.compile(r"^(?P<indent> *)# <(?P<field>\w+)>\n", re.MULTILINE)
 _ACTION_STEP = re.compile(
@@ -51,16 +56,17 @@ def workflow_text(
     branch: str = BRANCH,
     root: str = ".",
     steps: Mapping[str, JobSteps] | None = None,
-    shared_steps: Sequence[JobSteps] = (),
+    *,
+    with_sops: bool = False,
 ) -> str:
     """Return the workflow for pushes to ``branch`` and the ``sluiceway.yaml`` in ``root``.
 
-    ``shared_steps`` belong to no tool. Pull requests don't get them, since a branch could read
-    their credentials.
+    ``with_sops`` adds sops and its key to the dashboard's job, but not to those of pull requests.
     """
     steps = steps or job_steps(Path(), {})
-    text = _fill_template("workflow.yml", [*steps.values(), *shared_steps])
-    text += _format_pull_request_jobs(steps)
+    sops_steps = [SOPS_STEPS] if with_sops else []
+    text = _fill_template("workflow.yml", [*steps.values(), *sops_steps])
+    text += _format_pull_request_jobs(steps, with_sops=with_sops)
     text = text.replace(f"branches: [{BRANCH}]", f"branches: [{_format_branch_filter(branch)}]")
     return _ACTION_STEP.sub(lambda step: _format_action_step(step, action or ACTION, root), text)
 
@@ -80,7 +86,7 @@ def job_steps(top: Path, paths: Mapping[str, Sequence[str]]) -> dict[str, JobSte
     return steps
 
 
-def _format_pull_request_jobs(steps: Mapping[str, JobSteps]) -> str:
+def _format_pull_request_jobs(steps: Mapping[str, JobSteps], *, with_sops: bool) -> str:
     """Return the jobs, commented out. They preview only tools with read-only credentials."""
     safe_tools = [tool for tool in steps if steps[tool].preview_credentials]
     unsafe_tools = [tool for tool in steps if tool not in safe_tools]
@@ -90,6 +96,8 @@ def _format_pull_request_jobs(steps: Mapping[str, JobSteps]) -> str:
         sentences.append(_ABOUT_PREVIEW_ACCOUNT)
     if unsafe_tools:
         sentences.append(_ABOUT_UNSAFE_TOOLS.format(tools=" and ".join(unsafe_tools)))
+    if with_sops:
+        sentences.append(_ABOUT_SOPS)
     introduction = textwrap.fill(
         " ".join(sentences), _COMMENT_WIDTH, initial_indent="  # ", subsequent_indent="  # "
     )
