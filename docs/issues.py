@@ -215,7 +215,7 @@ ISSUES = {
     ),
     "issue-waiting": Issue(
         "A waiting row",
-        "A row without a box: charts/web waits for the output db_host of infra, which its deploy will change.",
+        "A row without a box: charts/web waits for the output db_host of infra, which its deploy may change.",
         _waiting,
     ),
     "issue-undeclared": Issue(

@@ -75,9 +75,11 @@ def test_stacks_are_destroyed_in_reverse_order_and_their_entries_can_go(world: W
     ada.tick(1, "**`net`**")
     world.after_edit()
     assert world.cluster.deploys == []
+    assert "a dependency of web, which must be destroyed first" in world.dashboard.comments[-1].body
     ada.tick(1, "**`web`**")
     assert world.after_edit().code == 0
     assert [deploy.stack for deploy in world.cluster.deploys] == ["web", "net"]
+    assert world.dashboard.body.count("its entry can go") == 2
 
     del world.cluster.stacks["net"], world.cluster.stacks["web"]
     world.declare()

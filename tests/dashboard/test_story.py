@@ -2,8 +2,12 @@
 
 import json
 
+from sluiceway.adapters.base import Preview
+from sluiceway.model.changes import Diff
+from sluiceway.model.results import Deployed
 from tests.dashboard.github.standin import Person
 from tests.dashboard.world import Live, World
+from tests.fakes import UPDATE
 
 
 def test_from_the_first_scan_to_the_last_deploy(world: World, ada: Person) -> None:
@@ -122,3 +126,16 @@ def test_a_run_that_died_is_settled_and_running_a_job_again_deploys_nothing(worl
     assert world.job("schedule").code == 0
     assert (world.records("db"), world.records("web")) == (["success"], ["error"])
     assert world.states == {"db": "in-sync", "net": "in-sync", "web": "pending"}
+
+
+def test_a_deployed_row_keeps_only_the_notes_of_its_deploy(world: World, ada: Person) -> None:
+    adapter = world.cluster.adapter
+    adapter.previews["web"] = Preview(Diff("web", (UPDATE,)), notes=("the state is still empty",))
+    adapter.deploys["web"] = Deployed(notes=("a hook was slow",))
+    world.job("schedule")
+    assert "the state is still empty" in world.row("web").text()
+
+    ada.tick(1, "**`web`**")
+    world.after_edit()
+    text = world.row("web").text()
+    assert (world.states["web"], "still empty" in text, "a hook was slow" in text) == ("in-sync", False, True)

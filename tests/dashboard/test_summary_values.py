@@ -68,6 +68,20 @@ def test_values_are_in_the_summary_and_nowhere_else(world: World, ada: Person, s
 
 
 @pytest.mark.slow
+def test_notes_about_values_stay_out_of_the_issue(world: World, ada: Person, summary: Path) -> None:
+    world.declare("scan: {values: true}")
+    world.server.state.visibility = "private"
+    world.push("db")
+    world.job("schedule")
+    world.cluster.stacks["db"].fails = True
+    ada.tick(1, "**`db`**")
+    world.after_edit()
+
+    note = "This row has no values"
+    assert (note in summary.read_text(), note in world.dashboard.body) == (True, False)
+
+
+@pytest.mark.slow
 def test_a_pending_row_links_the_code_since_its_last_deploy(world: World, ada: Person) -> None:
     world.first_scan("web")
     assert "/compare/" not in world.dashboard.body

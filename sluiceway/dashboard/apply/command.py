@@ -5,6 +5,7 @@ run, unless it is by rule. If GitHub stops responding after the deploy, ``settle
 a result later.
 """
 
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime
 
@@ -188,7 +189,10 @@ def _deploy(step: Step, gate: Gate) -> DeployResult:
     for source in stack.source_ids:
         job.outputs.forget(source)
 
+    preview_notes: set[str] = set()
+
     def confirm(fresh: Row) -> str | None:
+        preview_notes.update(fresh.notes)
         with step.turns.take():
             return gate.confirm(fresh)
 
@@ -208,6 +212,8 @@ def _deploy(step: Step, gate: Gate) -> DeployResult:
     outcome = row.outcome or "failed"
     refusal = gate.refusal or (_explain_blocker(step, row) if outcome == "refused" else "")
     next_row = _report_and_preview_again(step, row, outcome, drift=approval.drift)
+    if outcome == "deployed" and next_row is row:
+        next_row = _drop_preview_notes(row, preview_notes)
     return DeployResult(
         record=gate.record,
         outcome=outcome,
@@ -232,14 +238,16 @@ def _report_and_preview_again(step: Step, row: Row, outcome: Outcome, *, drift: 
     """Report a deploy's row in the log, and return the row that the dashboard should show next.
 
     The row of a deploy that failed halfway can't be approved, so the stack is previewed again. The
-    same goes for a stack with upkeep left to do, because only a preview's notes describe that.
+    same goes for a stack with upkeep left to do and for a destroyed one, because only a preview
+    says what is left of them.
     """
     stack = step.stacks[row.stack]
     is_incomplete = outcome == "failed" or (outcome == "moved" and row.reason is not None)
     has_upkeep = row.upkeep and row.state == "in-sync"
+    is_destroyed = row.destroys and outcome == "deployed"
 
     next_row = row
-    if (is_incomplete or has_upkeep) and not step.job.is_interrupted():
+    if (is_incomplete or has_upkeep or is_destroyed) and not step.job.is_interrupted():
         next_row = preview_stack(step.job, stack, drift=drift)
     report_rows(step.context, [_translate_retry_advice(step, row)], "deploy")
 
@@ -258,6 +266,14 @@ def _translate_retry_advice(step: Step, row: Row) -> Row:
         return row
     advice = translate_advice(row.reason.next_step, step.settings, again=RETRY_DEPLOY)
     return replace(row, reason=replace(row.reason, next_step=advice))
+
+
+def _drop_preview_notes(row: Row, preview_notes: Collection[str]) -> Row:
+    """Keep only the notes that the deploy added, since the others describe the state before it.
+
+    The next scan brings back those that still hold.
+    """
+    return replace(row, notes=tuple(note for note in row.notes if note not in preview_notes))
 
 
 def _drop_terminal_notes(row: Row, *, is_refused: bool) -> Row:

@@ -198,9 +198,9 @@ class _RowDrawer:
         legacy: bool = False,
         rule_run: str = "",
     ) -> None:
-        self._row = row
+        self._row = without_values(row)
         # A redacted row counts objects by type, so it needs no groups.
-        self._view = RowView(without_values(row), legacy=legacy or settings.redact)
+        self._view = RowView(self._row, legacy=legacy or settings.redact)
         self._settings = settings
         self._preview_url = preview_url
         self._changes_url = changes_url

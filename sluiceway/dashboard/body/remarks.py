@@ -70,5 +70,6 @@ def summarise_notes(notes: Sequence[str]) -> str:
 
 def _describe_awaited_output(awaited: AwaitedOutput) -> str:
     output = f"the output {code_span(awaited.output)}" if awaited.output else "the outputs"
-    cause = "create" if awaited.cause == "missing" else "change"
-    return f"- Waits for {output} of {code_span(awaited.stack)}, which its deploy will {cause}."
+    # If the source waits itself, it is not known which of its outputs will change.
+    cause = "will create" if awaited.cause == "missing" else "may change"
+    return f"- Waits for {output} of {code_span(awaited.stack)}, which its deploy {cause}."

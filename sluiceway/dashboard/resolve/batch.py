@@ -31,6 +31,7 @@ from sluiceway.dashboard.errors import GitHubError
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.resolve.review import Refusal
 from sluiceway.dashboard.workflow.step import Step
+from sluiceway.model.stacks import Stack
 
 _UNSCANNED = (
     "The branch is at {commit}, with changes that affect this stack and that no scan has seen. "
@@ -111,7 +112,7 @@ class Batch:
                 self.remaining.over_limit += 1
                 if over_limit_notice:
                     self.wait_reasons[stack] = over_limit_notice
-            elif blocked := self._check_dependencies(dependencies):
+            elif blocked := self._check_dependencies(step.stacks[stack], dependencies):
                 self._let_wait(stack, blocked)
             else:
                 self.queue(approval, dependencies)
@@ -140,7 +141,7 @@ class Batch:
             return None
         return self._step.time_limit.check_time_to_deploy(self._step.stacks[stack])
 
-    def _check_dependencies(self, dependencies: Sequence[str]) -> str | None:
+    def _check_dependencies(self, ticked: Stack, dependencies: Sequence[str]) -> str | None:
         """Return a message if a dependency is neither deployed nor has an open record."""
         rows = self._board.rows
         blockers = []
@@ -155,7 +156,10 @@ class Batch:
             advice = "tick that too"
         else:
             advice = "a row without a box says what it lacks"
-        return f"It depends on {', '.join(blockers)}, which must be deployed first: {advice}."
+        names = ", ".join(blockers)
+        if ticked.destroy:
+            return f"It is a dependency of {names}, which must be destroyed first: {advice}."
+        return f"It depends on {names}, which must be deployed first: {advice}."
 
     def queue(self, approval: Approval, dependencies: Sequence[str]) -> None:
         """Open a record with a ``queued`` status, behind the open records of its dependencies."""
