@@ -48,7 +48,7 @@ def _write_tree(root: Path, units: int) -> None:
 def _compare(root: Path, parallelism: int, rounds: int) -> None:
     directories = [str(tools.need(name).path.parent) for name in ("terragrunt", "opentofu")]
     environment = {
-        **os.environ,
+        **{name: value for name, value in os.environ.items() if not name.startswith(("TF_", "TG_"))},
         "PATH": os.pathsep.join([*directories, os.environ["PATH"]]),
         "HOME": str(root.parent),
         "TG_NON_INTERACTIVE": "true",

@@ -26,6 +26,9 @@ def describe_waiting(waits_for: Sequence[AwaitedOutput]) -> Reason:
 
 
 def explain_unreadable_source(source_id: str, cause: Reason) -> Reason:
+    # In a chain of stacks, only the first one that can't be read is named.
+    if cause.id == SOURCE_UNREADABLE:
+        return cause
     return replace(
         cause,
         what=f"Not previewed, because the outputs of {source_id} can't be read: {cause.what}",

@@ -22,6 +22,8 @@ class Wrapping:
     """What a hash covers even without a seal key."""
     notes: tuple[str, ...]
     code_types: tuple[str, ...]
+    environment: Mapping[str, str] = field(default_factory=dict, repr=False)
+    """The inputs and flags that the unit gives the tool, as environment variables."""
 
     def remove_local_paths(self, text: str) -> str:
         """Replace the paths that differ between checkouts and between jobs."""

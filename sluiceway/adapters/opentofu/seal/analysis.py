@@ -28,6 +28,7 @@ from sluiceway.adapters.opentofu.plan.unstated import (
 from sluiceway.adapters.opentofu.seal.files import InputFiles
 from sluiceway.adapters.opentofu.seal.outputs import Outputs
 from sluiceway.adapters.opentofu.seal.values import PlanValues, extract_strings
+from sluiceway.adapters.opentofu.wrapping import get_wrapping
 
 # The values of these blocks reach an object only if other code refers to them.
 _PASSIVE_KINDS = frozenset(
@@ -184,7 +185,21 @@ class PlanAnalysis:
     @cached_property
     def assignments_in_files(self) -> dict[str, Expression]:
         """The values that the variables would have in a job with an empty environment."""
-        return dict(read_assignments(self.workplace.stack, self.root_module, {}))
+        return dict(
+            read_assignments(self.workplace.stack, self.root_module, self._unit_environment)
+        )
+
+    @property
+    def _unit_environment(self) -> dict[str, str]:
+        """What a unit of Terragrunt sets. A sensitive input is often a credential of the job."""
+        wrapping = get_wrapping(self.workplace)
+        if wrapping is None:
+            return {}
+        return {
+            name: wrapping.remove_local_paths(value) if name.startswith("TF_VAR_") else value
+            for name, value in wrapping.environment.items()
+            if not self.is_sensitive(name.removeprefix("TF_VAR_"))
+        }
 
     def find_set_by_environment(self, variables: Iterable[str]) -> list[str]:
         """Return those of ``variables`` that the environment sets, except ephemeral ones."""

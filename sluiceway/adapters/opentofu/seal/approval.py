@@ -198,8 +198,9 @@ def _remove_job_details(module: Module, wrapping: Wrapping) -> Module:
 
 
 def _has_only_backend(body: Block) -> bool:
-    settings = [inner.type for block in body.blocks for inner in block.blocks]
-    return [block.type for block in body.blocks] == ["terraform"] and "backend" in settings
+    types = {block.type for block in body.blocks}
+    settings = {inner.type for block in body.blocks for inner in block.blocks}
+    return types == {"terraform"} and settings - {"encryption"} == {"backend"}
 
 
 def _read_variables(analysis: PlanAnalysis, names: Iterable[str]) -> dict[str, Any]:

@@ -287,7 +287,10 @@ def _capture(  # noqa: PLR0913 - the results of the earlier steps
     location = require_lasting_state(workplace, unit)
     register_state(workplace, unit)
     sealed = {**unit.wrapping.sealed, "the state's location": location}
-    return replace(unit, wrapping=replace(unit.wrapping, sealed=sealed))
+    return replace(
+        unit,
+        wrapping=replace(unit.wrapping, sealed=sealed, environment=unit.describe_environment({})),
+    )
 
 
 def _find_program(workplace: Workplace, rendered: Rendered) -> Program:
