@@ -23,6 +23,7 @@ def pulumi(program, monkeypatch):
     return FindingAdapter().install(monkeypatch)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "codes"),
     [

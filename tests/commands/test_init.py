@@ -79,6 +79,7 @@ def test_examples_are_left_out_if_there_is_a_real_stack(tmp_path: Path) -> None:
     assert "# - examples: tests, docs" in (tmp_path / "sluiceway.yaml").read_text("utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["no", "1.10", "1e3", "0o7", "09", "ab: c #d", "[a]", "*", "größe", " a ", "it's", "~", "a\xa0b"]
 )

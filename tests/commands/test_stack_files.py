@@ -62,6 +62,7 @@ def project_in(top: Path, files: dict[str, str]) -> Project:
     return open_project(Arguments(root=top / "deploy", environ={}))
 
 
+@pytest.mark.slow
 def test_a_file_anywhere_in_the_checkout_touches_the_stacks_that_read_it(tmp_path: Path) -> None:
     project = project_in(tmp_path, FILES)
     readers = {

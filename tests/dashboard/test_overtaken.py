@@ -120,6 +120,7 @@ def test_after_a_force_push_a_commit_of_the_branch_is_scanned_though_it_is_not_t
     assert world.states == {"db": "in-sync", "net": "in-sync", "web": "pending"}
 
 
+@pytest.mark.slow
 def test_an_open_record_that_no_row_names_is_found_by_the_next_tick(world: World, ada: Person) -> None:
     world.declare(web="environment: first")
     world.first_scan("web")

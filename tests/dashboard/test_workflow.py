@@ -272,6 +272,7 @@ def red(done: Mapping[str, Done]) -> list[str]:
     return [name for name, one in done.items() if one.result == "failure"]
 
 
+@pytest.mark.slow
 def test_workflow_works_with_exactly_the_permissions_it_requests(repository: Repository, ada: Person) -> None:
     world, told = repository.world, story(repository, ada)
     assert ran(next(told)) == ["check"]
@@ -307,6 +308,7 @@ def less(rights: Mapping[str, str]) -> Iterator[dict[str, str]]:
             yield {**rights, name: "read"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("repository", ["dashboard"], indirect=True)
 @pytest.mark.parametrize("rights", list(less(FLOWS["dashboard"]["jobs"]["dashboard"]["permissions"])), ids=" ".join)
 def test_a_job_that_lacks_a_right_is_red(repository: Repository, ada: Person, rights: dict[str, str]) -> None:

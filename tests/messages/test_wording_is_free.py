@@ -61,6 +61,7 @@ def test_check_finds_a_match_on_a_message(source: str) -> None:
     assert list(find_matches_on_messages(source))
 
 
+@pytest.mark.slow
 def test_no_code_matches_on_a_message() -> None:
     matches = []
     for path in (ROOT / "sluiceway").rglob("*.py"):

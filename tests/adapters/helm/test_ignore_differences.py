@@ -2,6 +2,8 @@ import subprocess
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from sluiceway.adapters.helm import ignore_differences, manifests
 from sluiceway.adapters.helm.comparison import compare
 from sluiceway.adapters.helm.ignore_differences import find_ignored_fields_risk
@@ -37,6 +39,7 @@ def test_ignored_field_is_a_change_only_in_a_hook() -> None:
     assert compared.paths == (("data", "theirs"),)
 
 
+@pytest.mark.slow
 def test_post_renderer_sets_live_values_and_keeps_other_documents(tmp_path: Path) -> None:
     plugin, other = tmp_path / "it's $a plugin", text("theirs: code", name="b")
     (tmp_path / "pickle.py").write_text("raise SystemExit(1)")

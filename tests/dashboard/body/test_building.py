@@ -207,6 +207,7 @@ def test_one_name_of_70_000_characters() -> None:
     assert parse_body(built).rows["a"].deployable
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("length", [15, 30, 40])
 def test_300_pending_stacks_fit(length: int) -> None:
     stacks = [f"{'envs/production/service-':.<{length - 3}}{index:03}" for index in range(300)]

@@ -70,6 +70,7 @@ def test_a_record_that_waits_is_found_when_its_stack_gets_another_environment(wo
     assert settled(world, run) == [waiting]
 
 
+@pytest.mark.slow
 def test_a_record_that_waits_is_found_however_many_came_after_it(
     world: World, ada: Person, waiting: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -110,6 +111,7 @@ def test_a_success_that_another_workflow_made_inactive_is_one(world: World, ada:
     assert settled(world, world.run) == [waiting]
 
 
+@pytest.mark.slow
 def test_the_requests_of_a_deploy_do_not_grow_with_what_it_depends_on(tmp_path: Path) -> None:
     few, many = (Counter(_requests(tmp_path / str(count), count)) for count in (2, 4))
     assert many == few

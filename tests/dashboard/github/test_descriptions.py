@@ -32,6 +32,7 @@ FOLDER = Path(extract.__file__).parent
 PATH = "/repos/octo/shop"
 
 
+@pytest.mark.slow
 def test_everything_that_the_client_asks_is_described_and_nothing_else_is_kept(listening: GitHubServer) -> None:
     server, github = listening, over_http(listening)
     server.person("ada")

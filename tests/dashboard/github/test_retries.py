@@ -86,6 +86,7 @@ def _filled(server: GitHubServer, github: GitHub) -> None:
     github.create_deployment(sha=sha(server), task="t", environment="e", payload={"run": "16/1"}, description="")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", list(Fault), ids=lambda fault: fault.name)
 @pytest.mark.parametrize("name", WRITES)
 def test_a_write_is_made_exactly_once_whatever_goes_wrong_once(

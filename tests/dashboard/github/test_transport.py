@@ -24,6 +24,7 @@ def refusing():
         yield f"127.0.0.1:{held.getsockname()[1]}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", Fault, ids=lambda fault: fault.name)
 def test_each_fault_leads_to_the_same_requests_as_without_sockets(server, fault):
     """So what the other tests show without sockets holds over HTTP too."""

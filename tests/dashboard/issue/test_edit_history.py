@@ -42,6 +42,7 @@ def edited_often(world: World, by: Person, times: int) -> None:
         by.edit(1, world.dashboard.body.rstrip() + f"\n\nEdit {number}\n")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("times", "why"), [(47, "edited this row by hand"), (110, "too many edits")])
 def test_edits_that_follow_a_forged_row_do_not_make_it_ours(
     world: World, ada: Person, bob: Person, times: int, why: str

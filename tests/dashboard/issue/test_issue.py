@@ -18,6 +18,7 @@ def rooted(world: World, version: str) -> str:
     return body.replace(ROOT, f"<!-- sluiceway:dashboard{version}", 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "version", ["", ' v=""', ' v="1 "', ' v="x"', ' v="0"', ' v="01"', ' v="-2"', ' v="²"', ' v="2"', ' v="10"']
 )

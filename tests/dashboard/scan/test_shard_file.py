@@ -5,6 +5,7 @@ from dataclasses import fields, is_dataclass, replace
 from datetime import datetime
 from typing import Any
 
+import pytest
 from pydantic import TypeAdapter
 
 from sluiceway.dashboard.body import Board, apply_scan, draw_row
@@ -239,6 +240,7 @@ def test_shards_give_the_body_of_one_scan(rows: list[Row], dice) -> None:
     assert body_of(found) == body_of(tuple(rows))
 
 
+@pytest.mark.slow
 def test_300_stacks_in_shards_give_the_body_of_one_scan() -> None:
     changes = [Change(f"ConfigMap/shop/{index}", "ConfigMap", f"shop/{index}", "create") for index in range(2)]
     rows = [pending(f"envs/{index}", f"{index:016x}", DELETE, *changes) for index in range(300)]
