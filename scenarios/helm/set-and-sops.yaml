@@ -27,7 +27,7 @@ stacks:
   - {path: app, name: no-mapping, tool: helm, options: {release: b, namespace: shop, chart: ./, valuesFiles: [text.enc]}}
   - {path: app, name: pulled, tool: helm, options: {release: c, namespace: shop, repository: "https://charts.test:8080", chart: published, version: 1.0.0}}
   - {path: app, name: pulled-too, tool: helm, options: {release: d, namespace: shop, repository: "https://charts.test:8080", chart: published, version: 1.0.0}}
-  - {path: app, name: unpublished, tool: helm, options: {release: e, namespace: shop, repository: "https://us%65r:CANARY-secret-login@charts.test:8080", chart: published, version: 2.0.0}}
+  - {path: app, name: unpublished, tool: helm, options: {release: e, namespace: shop, repository: "https://charts.test:8080", chart: published, version: 2.0.0}}
 steps:
   - {write: published/Chart.yaml, text: "{apiVersion: v2, name: published, version: 1.0.0}"}
   - write: published/templates/objects.yaml

@@ -95,17 +95,13 @@ def test_the_rounds_of_a_chart_from_elsewhere(person: HelmRepo, charts: Charts, 
     assert released(person) == "2.0.0"
 
 
-def test_a_repository_needs_no_repo_add_and_its_password_is_never_shown(person: HelmRepo, charts: Charts) -> None:
-    def stack(name: str, password: str, version: str) -> dict[str, Any]:
+def test_a_repository_needs_no_repo_add_unless_it_has_a_login(person: HelmRepo, charts: Charts) -> None:
+    def stack(name: str, path: str, version: str) -> dict[str, Any]:
         (person.root / name).mkdir()
-        url = f"https://{USER}:{password}@{charts.address.removeprefix('https://')}/{PRIVATE}"
-        return person.stack(name, chart="app", repository=url, version=version)
+        return person.stack(name, chart="app", repository=f"{charts.address}/{path}", version=version)
 
-    person.configure(
-        stack("app", PASSWORD, "1.0.0"), stack("denied", f"{PASSWORD}-x", "1.0.0"), stack("new", PASSWORD, "9.0.0")
-    )
+    person.configure(stack("app", OPEN, "1.0.0"), stack("denied", PRIVATE, "1.0.0"), stack("new", OPEN, "9.0.0"))
     preview = person.preview()
-    assert PASSWORD not in preview.out + preview.err
     assert "requires a login" in preview.rows["denied"]["reason"]["text"]
     assert "has no app 9.0.0" in preview.rows["new"]["reason"]["text"]
 

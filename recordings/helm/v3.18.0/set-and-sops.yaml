@@ -4,8 +4,8 @@ description: Values come from `set` and from files that SOPS encrypted, and a ch
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:1a8275e3fb2d7f071a73e1b860a922b594d6ade2ec0ac6cb3d1ac781f8fbe391
-scenario_digest: sha256:2037f018cc41481c4a51b63bf6efb813
+digest: sha256:34171542d00f2302cdcc71bd13d609aa4a2c24547c5bd598235ef6f2544e9abe
+scenario_digest: sha256:2bb45a869405b82a776b656fb05e59b0
 steps:
 - preview: preview
   files:
@@ -262,7 +262,7 @@ steps:
         options:
           release: e
           namespace: shop
-          repository: https://us%65r:CANARY-secret-login@charts.test:8080
+          repository: https://charts.test:8080
           chart: published
           version: 2.0.0
   commands:
@@ -271,7 +271,7 @@ steps:
       v3.18.0
   - run: helm pull published --repo=https://charts.test:8080 --version=1.0.0 --destination=<download>
     env: {HELM_REPOSITORY_CACHE: <download>/cache, HELM_REPOSITORY_CONFIG: <download>/repositories.yaml}
-  - run: helm pull published --repo=https://charts.test:8080 --version=2.0.0 --destination=<download> '--username=***' '--password=***'
+  - run: helm pull published --repo=https://charts.test:8080 --version=2.0.0 --destination=<download>
     env: {HELM_REPOSITORY_CACHE: <download>/cache, HELM_REPOSITORY_CONFIG: <download>/repositories.yaml}
     exit: 1
     stderr: |

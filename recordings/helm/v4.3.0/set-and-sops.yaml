@@ -4,8 +4,8 @@ description: Values come from `set` and from files that SOPS encrypted, and a ch
 repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
-digest: sha256:15b4c9679e162b43710a3cb4d9ae56702689fa4b6429bf38a70862dfce5c4b8a
-scenario_digest: sha256:2037f018cc41481c4a51b63bf6efb813
+digest: sha256:904d94a0eea52d327c12470e7d71468c3a9b07fad279bc6a137728633a126311
+scenario_digest: sha256:2bb45a869405b82a776b656fb05e59b0
 steps:
 - preview: preview
   files:
@@ -262,7 +262,7 @@ steps:
         options:
           release: e
           namespace: shop
-          repository: https://us%65r:CANARY-secret-login@charts.test:8080
+          repository: https://charts.test:8080
           chart: published
           version: 2.0.0
   commands:
@@ -271,7 +271,7 @@ steps:
       v4.3.0
   - run: helm pull published --repo=https://charts.test:8080 --version=1.0.0 --destination=<download>
     env: {HELM_REPOSITORY_CACHE: <download>/cache, HELM_REPOSITORY_CONFIG: <download>/repositories.yaml}
-  - run: helm pull published --repo=https://charts.test:8080 --version=2.0.0 --destination=<download> '--username=***' '--password=***'
+  - run: helm pull published --repo=https://charts.test:8080 --version=2.0.0 --destination=<download>
     env: {HELM_REPOSITORY_CACHE: <download>/cache, HELM_REPOSITORY_CONFIG: <download>/repositories.yaml}
     exit: 1
     stderr: |

@@ -42,8 +42,6 @@ class HelmClient:
         """Create the client, and mask the stack's values before any command can print them."""
         target = HelmTarget.from_stack(workplace.stack).with_wait(wait=workplace.wait)
         workplace.spare((target.release, target.namespace))
-        if target.repository:
-            workplace.conceal([target.repository.password])
         if workplace.stack.destroy:
             # A destroy needs neither the chart nor its values, and even its directory may be gone.
             directory = working_directory(workplace.stack, workplace.root)

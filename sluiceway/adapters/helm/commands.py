@@ -160,25 +160,15 @@ def build_dependencies(copy: Path, originals: Mapping[str, str]) -> Command:
 
 def pull_chart(target: HelmTarget, root: Path, destination: Path) -> Command:
     """Download the chart from ``target.repository``, whatever repositories the user has added."""
-    repository = target.repository
-    assert repository is not None  # noqa: S101 - the caller has checked the option
-
-    # Helm's errors quote the URL, but never these flags.
-    credentials = {}
-    if repository.username or repository.password:
-        credentials[f"--username={repository.username}"] = "--username=***"
-        credentials[f"--password={repository.password}"] = "--password=***"
-
-    flags = [f"--repo={repository.url}", *target.version_flags(), f"--destination={destination}"]
+    flags = [f"--repo={target.repository}", *target.version_flags(), f"--destination={destination}"]
     return Command(
-        ("helm", "pull", target.chart, *flags, *credentials),
+        ("helm", "pull", target.chart, *flags),
         root,
         env={
             "HELM_REPOSITORY_CACHE": str(destination / "cache"),
             "HELM_REPOSITORY_CONFIG": str(destination / "repositories.yaml"),
         },
         placeholders={"<download>": str(destination)},
-        originals=credentials,
         cut=QUOTING_ERROR_PREFIXES,
     )
 

@@ -489,7 +489,7 @@ pull:
   - id: pull-login
     pattern: '[^\n]{0,700}failed to fetch https?://[^\s]{1,600} : 40[13] '
     what: the chart repository requires a login with access to {chart}
-    next: "Check the credentials in options.repository. Or remove that option, run `helm repo add` in the job, and set options.chart to `repo/name`."
+    next: "Remove options.repository, run `helm repo add` with a login in the job, and set options.chart to `repo/name`."
 
   - id: pull-repository
     pattern: 'looks like "[^"\n]{1,600}" is not a valid chart repository or cannot be reached: '

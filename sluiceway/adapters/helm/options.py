@@ -35,8 +35,8 @@ _REMOTE_CHART = (
 """Either ``repo/name``, or a chart in an OCI registry, which may be pinned by a digest."""
 
 _CHART_IN_REPOSITORY = r"[A-Za-z0-9_][A-Za-z0-9._-]*"
-_REPOSITORY = r"https?://(?:[!-.0-~]*@)?[A-Za-z0-9.\[\]:_-]+(?:/[!-\"$->A-~]*)?"
-"""Printable ASCII without a query or fragment. Only credentials are followed by ``@``."""
+_REPOSITORY = r"https?://[A-Za-z0-9.\[\]:_-]+(?:/[!-\"$->A-~]*)?"
+"""Printable ASCII without credentials, a query or a fragment."""
 
 _NUMBER = "(?:0|[1-9][0-9]*)"
 _PRERELEASE_PART = f"(?:{_NUMBER}|[0-9]*[A-Za-z-][0-9A-Za-z-]*)"
@@ -81,6 +81,12 @@ def _validate_chart(value: str) -> str:
 def _validate_repository(value: str) -> str:
     if value.startswith("oci://"):
         raise ValueError("is a registry: remove it, and write the chart as `oci://host/path/name`")
+    if "@" in value:
+        # Helm would take it only on its command line, which other processes can read.
+        raise ValueError(
+            "contains a login: remove this option, run `helm repo add --password-stdin` in the "
+            "job, and write the chart as `repo/name`"
+        )
     if not re.fullmatch(_REPOSITORY, value):
         raise ValueError(
             "expected the URL of a chart repository, such as `https://charts.example.com/stable`"

@@ -1,8 +1,6 @@
 """The options of a Helm stack as plain values, and the flags that pass them to helm."""
 
-import os
-import re
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 
 from sluiceway.adapters.kubernetes.ignore_differences.rules import (
     IGNORE_OPTION,
@@ -10,29 +8,6 @@ from sluiceway.adapters.kubernetes.ignore_differences.rules import (
     IgnoreRules,
 )
 from sluiceway.model.stacks import Stack
-
-
-@dataclass(frozen=True, slots=True)
-class Repository:
-    """A chart repository. Its ``url`` has no credentials, so it may be shown."""
-
-    url: str
-    username: str = field(default="", repr=False)
-    password: str = field(default="", repr=False)
-
-    @classmethod
-    def parse(cls, url: str) -> "Repository":
-        scheme, _, rest = url.partition("://")
-        authority, slash, path = rest.partition("/")
-        credentials, _, host = authority.rpartition("@")
-        username, _, password = credentials.partition(":")
-        return cls(f"{scheme}://{host}{slash}{path}", _unescape(username), _unescape(password))
-
-
-def _unescape(text: str) -> str:
-    """Decode the percent escapes of a URL."""
-    escapes = re.compile(r"(?:%[0-9A-Fa-f]{2})+")
-    return escapes.sub(lambda match: os.fsdecode(bytes.fromhex(match[0].replace("%", ""))), text)
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +26,7 @@ class HelmTarget:
     wait_for_jobs: bool = False
     timeout: int | None = None
     context: str | None = None
-    repository: Repository | None = None
+    repository: str | None = None
 
     @classmethod
     def from_stack(cls, stack: Stack) -> "HelmTarget":
@@ -71,7 +46,7 @@ class HelmTarget:
             wait_for_jobs=options.get("waitForJobs", False),
             timeout=options.get("timeout"),
             context=options.get("context"),
-            repository=Repository.parse(options["repository"]) if "repository" in options else None,
+            repository=options.get("repository"),
         )
 
     def with_wait(self, *, wait: bool | None) -> "HelmTarget":

@@ -935,7 +935,7 @@ pull.login:
   entry: pull-login
   kind: preparation-failed
   what: the chart repository requires a login with access to app
-  next: Check the credentials in options.repository. Or remove that option, run `helm repo add` in the job, and set options.chart to `repo/name`.
+  next: Remove options.repository, run `helm repo add` with a login in the job, and set options.chart to `repo/name`.
   names: {chart: app, version: 9.0.0}
 pull.repository:
   entry: pull-repository

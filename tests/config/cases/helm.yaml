@@ -89,11 +89,12 @@ version:
 repository:
   file: 'stacks: [{path: web, tool: helm, options: {release: web, namespace: shop, chart: redis, version: 1.2.3, repository: $value}}]'
   at: '1 stacks[0].options.repository: '
-  valid: ['https://charts.example.com', 'http://localhost:8080/a/b/', 'https://user:p%40ss@example.com/a', 'https://[::1]:8443']
+  valid: ['https://charts.example.com', 'http://localhost:8080/a/b/', 'https://[::1]:8443']
   invalid:
-    - values: ['', charts.example.com, 'ftp://example.com', 'https://', 'https://example.com/a b', 'https://example.com/?token=a',
-        'https://user:pass/word@example.com']
+    - values: ['', charts.example.com, 'ftp://example.com', 'https://', 'https://example.com/a b', 'https://example.com/?token=a']
       problem: expected the URL of a chart repository, such as `https://charts.example.com/stable`
+    - values: ['https://user:p%40ss@example.com/a', 'https://token@example.com', 'https://user:pass/word@example.com']
+      problem: 'contains a login: remove this option, run `helm repo add --password-stdin` in the job, and write the chart as `repo/name`'
     - values: ['oci://registry.example.com/charts']
       problem: 'is a registry: remove it, and write the chart as `oci://host/path/name`'
 

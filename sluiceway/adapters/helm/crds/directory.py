@@ -160,7 +160,7 @@ def _format_render_steps(client: HelmClient, mode: RenderMode) -> Iterator[str]:
 
     # Missing dependencies are built in a copy, so that the user's checkout stays as it is.
     if client.target.repository:
-        chart_argument += f" --repo={shlex.quote(client.target.repository.url)}"
+        chart_argument += f" --repo={shlex.quote(client.target.repository)}"
     elif workplace.built:
         directories = shlex.join(f"./{path}" for path in client.charts)
         yield f'tar -chf - {directories} | tar -xf - -C "$d"'

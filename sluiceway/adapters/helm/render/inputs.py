@@ -91,7 +91,7 @@ def digest_inputs(client: HelmClient) -> str:
     ]
     parts = [client.target.chart, client.target.version, chart_digests, values_digests]
     if client.target.repository:
-        parts.append(client.target.repository.url)
+        parts.append(client.target.repository)
     return hashlib.sha256(canonical_json(parts)).hexdigest()
 
 
