@@ -7,7 +7,7 @@ from typing import Self
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.ignore_differences import find_ignored_fields_risk
 from sluiceway.adapters.helm.live.forecast import Forecast
-from sluiceway.adapters.helm.manifests import ChartManifest
+from sluiceway.adapters.helm.manifests import ChartManifest, drop_namespaces
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.helm.rollback import find_undo_risk
 from sluiceway.model.changes import Change
@@ -48,7 +48,11 @@ def find_rollback_blocker(
 ) -> str | None:
     """Return why helm must not undo this deploy if it fails, or None if that would be safe."""
     stored, rendered, live = readings.stored, readings.rendered, readings.live
-    if risk := find_undo_risk(readings.history, stored, rendered, live):
+    # Only the render knows which kinds have no namespace. A stored hook was read as it is stored.
+    plain_objects = [manifest for manifest in stored if not manifest.is_hook]
+    previous = drop_namespaces(plain_objects, readings.mode.cluster_kinds)
+    previous += [manifest for manifest in stored if manifest.is_hook]
+    if risk := find_undo_risk(readings.history, previous, rendered, live):
         return risk
     if risk := find_ignored_fields_risk(
         client.target.ignored, stored, rendered, live, is_helm_3=readings.is_helm_3
