@@ -7,6 +7,7 @@ anything typed, and each problem has the line of the entry that the user wrote.
 from collections import ChainMap, Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
+from functools import cache
 from posixpath import basename
 from typing import NamedTuple
 
@@ -18,6 +19,7 @@ from sluiceway.config.path_globs import DirectoryMatcher
 from sluiceway.config.rule_keys import SINGLE_STACK_KEYS
 from sluiceway.config.targets import Targets, narrow_to_target
 from sluiceway.config.variables import MAX_EXPANDED_SIZE, Budget, Substitution, TooLarge
+from sluiceway.model.globs import glob_matches
 from sluiceway.model.paths import Path, Segment
 
 MAX_STACKS = 10_000
@@ -207,25 +209,33 @@ class _Expander:
         explicit_indexes: dict[str | Location, int] = {}
         for index, entry in enumerate(entries):
             explicit_indexes.update(dict.fromkeys(_list_identities(entry.node), index))
+        paths = sorted({key.path for key in explicit_indexes if isinstance(key, Location)})
+        select_paths = cache(lambda glob: [path for path in paths if glob_matches(glob, path)])
+
+        def find_explicit(node: Node) -> int | None:
+            indexes = map(explicit_indexes.get, _list_identities(node))
+            return next((index for index in indexes if index is not None), None)
 
         for selection in globs:
+            target = selection.source.target
             for node in self._expand_glob(selection):
-                identities = [key for key in _list_identities(node) if key in explicit_indexes]
-                if not identities:
-                    entries.append(_Entry(selection.source, node))
-                    if len(entries) > MAX_STACKS:
-                        raise _TooManyStacks
+                if (replaced := find_explicit(node)) is not None:
+                    entries[replaced] = _keep_in_target(entries[replaced], target)
                     continue
+                entries.append(_Entry(selection.source, node))
+                if len(entries) > MAX_STACKS:
+                    raise _TooManyStacks
 
-                # The stack stays in its target, so that it keeps its credentials and its guards.
-                index = explicit_indexes[identities[0]]
-                source, explicit_node = entries[index]
-                if source.target is None:
-                    source = replace(source, target=selection.source.target)
-                    entries[index] = _Entry(source, explicit_node)
+            # A stack that is being retired may have no files left for the glob to match.
+            for path in select_paths(selection.source.path_glob) if target else ():
+                former_match = self._substitute_at(selection, path)
+                if former_match is None or (replaced := find_explicit(former_match)) is None:
+                    continue
+                if entries[replaced].node.data.get("tool") == former_match.data.get("tool"):
+                    entries[replaced] = _keep_in_target(entries[replaced], target)
 
     def _expand_glob(self, selection: _Entry) -> Iterator[Node]:
-        source, template = selection
+        source = selection.source
         path_key = ("stacks", source.index, "path")
         try:
             directories = self._matcher.match(source.path_glob)
@@ -235,8 +245,7 @@ class _Expander:
 
         has_match = False
         for directory in directories:
-            path = _make_text(directory, template.children["path"].position)
-            node = self._substitute(_Entry(source, template.with_children({"path": path})))
+            node = self._substitute_at(selection, directory)
             if node is None:
                 return
             tool = node.data.get("tool")
@@ -250,6 +259,12 @@ class _Expander:
                 problem += " that has something for the entry's `tool`"
             glob = printable(source.path_glob)
             self.report(path_key, f"`{glob}` {problem}: fix the glob, or remove the entry")
+
+    def _substitute_at(self, selection: _Entry, directory: str) -> Node | None:
+        """Return the entry that a glob makes for one directory."""
+        source, template = selection
+        path = _make_text(directory, template.children["path"].position)
+        return self._substitute(_Entry(source, template.with_children({"path": path})))
 
     def _substitute(self, selection: _Entry) -> Node | None:
         """Return the entry with all its variables replaced, or None if that fails."""
@@ -294,6 +309,13 @@ class _Expander:
             return entry
         self._targets.check_target_names(entry_path, node, {source.target})
         return _Entry(source, narrow_to_target(node, source.target))
+
+
+def _keep_in_target(entry: _Entry, target: str | None) -> _Entry:
+    """Give an entry the target of the match that it replaces, with its credentials and guards."""
+    if entry.source.target is not None:
+        return entry
+    return _Entry(replace(entry.source, target=target), entry.node)
 
 
 def _list_identities(node: Node) -> list[str | Location]:

@@ -212,6 +212,21 @@ stacks:
     assert (replaced.stack.options, replaced.stack.env_files, replaced.tickers) == ({}, ("prod.env",), "admin")
 
 
+def test_retired_stack_stays_in_its_target_when_its_files_are_gone(tmp_path):
+    text = """\
+stacks:
+  - {path: "apps/*", targets: [staging, prod], tool: capable}
+  - {path: apps/gone, name: prod, tool: capable, destroy: true}
+  - {path: apps/other-tool, name: prod, tool: basic}
+  - {path: elsewhere, name: prod, tool: capable, destroy: true}
+"""
+    entries = read_entries(tmp_path, TARGETS + text, {"apps/a/x": ""}, FAKES)
+    retired = entries["apps/gone:prod"]
+    assert (retired.stack.env_files, retired.tickers) == (("prod.env",), "admin")
+    assert entries["apps/other-tool:prod"].stack.target is entries["elsewhere:prod"].stack.target is None
+    assert "apps/gone:staging" not in entries
+
+
 def test_problem_of_some_stacks_names_them_and_one_of_all_is_told_once(tmp_path):
     text = """\
 stacks:
