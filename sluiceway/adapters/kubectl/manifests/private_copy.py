@@ -10,7 +10,7 @@ import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from sluiceway.adapters.kubectl.manifests.documents import split_chunks
 from sluiceway.adapters.kubectl.manifests.encrypted import generator_allows_ciphertext
@@ -19,6 +19,7 @@ from sluiceway.adapters.kubectl.manifests.paths import find_kustomization
 from sluiceway.adapters.kubectl.manifests.placeholders import format_literal
 from sluiceway.adapters.kubectl.manifests.sources import SourceReader
 from sluiceway.adapters.kubernetes import gojson, goyaml
+from sluiceway.adapters.kubernetes.ciphertext import ALLOW_ANNOTATION
 from sluiceway.adapters.kubernetes.objects import Tree, as_list, as_mapping, as_string
 from sluiceway.repo_files import is_inside, read_regular_file, real_path
 
@@ -40,6 +41,19 @@ _YAML_FILE_FIELDS = (
     "targetfilepath",
 )
 
+_ANNOTATING_FIELDS = ("commonannotations", *_PLUGIN_FIELDS, *_YAML_FILE_FIELDS)
+"""Through these, a kustomization can annotate objects that another one generates."""
+
+
+class _Generator(NamedTuple):
+    """A generator of a ConfigMap or a Secret."""
+
+    directory: Path
+    config: Tree
+    allows_ciphertext: bool = False
+    kustomization_file: Path | None = None
+    """None for a plugin."""
+
 
 class KustomizeSources:
     """The local files of a kustomization, as kustomize should see them."""
@@ -53,6 +67,9 @@ class KustomizeSources:
         self._unfilled: dict[Path, bytes] = {}
         self._links: dict[Path, Path] = {}
         self._directories: set[Path] = set()
+        self._kustomizations: dict[Path, Tree] = {}
+        self._generators: list[_Generator] = []
+        self._may_allow_ciphertext_anywhere = False
 
     @property
     def needs_copy(self) -> bool:
@@ -60,6 +77,17 @@ class KustomizeSources:
 
     def collect(self, stack_path: str) -> None:
         self._add_resource(self._root, stack_path, is_plugin=False)
+
+        # A file that one generator ships as ciphertext must not be decrypted for another.
+        changed_files = set()
+        for generator in sorted(self._generators, key=lambda item: not item.allows_ciphertext):
+            directory, config, allows_ciphertext, file = generator
+            decrypts = not (allows_ciphertext or self._may_allow_ciphertext_anywhere)
+            self._follow_generator(directory, config, decrypts=decrypts)
+            if file and isinstance(config, dict) and self._inline_env_files(directory, config):
+                changed_files.add(file)
+        for file in changed_files:
+            self._contents[file] = _dump(self._kustomizations[file])
 
     @contextmanager
     def write(self, copy_root: Path) -> Iterator[None]:
@@ -110,26 +138,30 @@ class KustomizeSources:
             self._add_resource(directory, as_string(entry), is_plugin=True)
         self._follow_yaml_files(directory, kustomization)
 
-        has_new_literals = False
-        for generator in _list_field(kustomization, *_GENERATOR_FIELDS):
-            if not isinstance(generator, dict):
-                continue
-            decrypts = not generator_allows_ciphertext(kustomization, generator)
-            self._follow_generator(directory, generator, decrypts=decrypts)
-            has_new_literals |= self._inline_env_files(directory, generator)
-        if has_new_literals:
-            self._contents[file] = _dump(kustomization)
+        self._kustomizations[file] = kustomization
+        for generator in map(as_mapping, _list_field(kustomization, *_GENERATOR_FIELDS)):
+            allows_ciphertext = generator_allows_ciphertext(kustomization, generator)
+            self._generators.append(_Generator(directory, generator, allows_ciphertext, file))
+        self._look_for_annotation(repr(_list_field(kustomization, *_ANNOTATING_FIELDS)))
 
     def _follow_plugins(self, directory: Path, text: str) -> None:
+        self._look_for_annotation(text)
         for plugin in map(_parse, split_chunks(text)):
             self._follow_yaml_files(directory, plugin)
-            self._follow_generator(directory, plugin, decrypts=True)
+            self._generators.append(_Generator(directory, plugin))
+
+    def _look_for_annotation(self, text: str) -> None:
+        """Note a patch that permits ciphertext. Only kustomize knows which objects get it."""
+        # A JSON patch escapes the slash in the annotation's name.
+        if ALLOW_ANNOTATION in text.replace("~1", "/"):
+            self._may_allow_ciphertext_anywhere = True
 
     def _follow_yaml_files(self, directory: Path, config: Tree) -> None:
         for entry in _list_field(config, *_YAML_FILE_FIELDS):
             for name in (entry, *_list_field(as_mapping(entry), "path")):
                 if file := self._resolve(directory, as_string(name)):
-                    self._add_yaml(file, is_config=False)
+                    content = self._add_yaml(file, is_config=False)
+                    self._look_for_annotation(content.decode("utf-8", "replace"))
 
     def _follow_generator(self, directory: Path, generator: Tree, *, decrypts: bool) -> None:
         for entry in map(as_string, _list_field(generator, "envs", "env")):

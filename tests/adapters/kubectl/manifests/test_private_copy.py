@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from sluiceway.adapters import decryption
 from sluiceway.adapters.kubectl.manifests.placeholders import Placeholders
 from sluiceway.adapters.kubectl.manifests.private_copy import KustomizeSources
 from sluiceway.adapters.kubectl.manifests.sources import SourceReader
@@ -101,3 +102,32 @@ def test_links_lead_into_the_copy_and_nothing_outside_the_repo_is_copied(tmp_pat
 
     assert str(copy.pop("web/link")) == "lib/base"
     assert copy == files
+
+
+CIPHERTEXT = "ENC[AES256_GCM,data:AA==,iv:AA==,tag:AA==,type:str]"
+ENCRYPTED = f"password: {CIPHERTEXT}\nsops:\n  lastmodified: x\n  mac: {CIPHERTEXT}\n  version: 3.13.1\n"
+ALLOW = "{sluiceway.dev/allow-ciphertext: 'true'}"
+
+
+@pytest.mark.parametrize(
+    ("overlay", "expected"),
+    [
+        ("", "plain"),
+        (f"configMapGenerator: [{{files: [other], options: {{annotations: {ALLOW}}}}}]", "plain"),
+        (f"configMapGenerator: [{{files: [../base/file], options: {{annotations: {ALLOW}}}}}]", ENCRYPTED),
+        (f"commonAnnotations: {ALLOW}", ENCRYPTED),
+        ("patches: [{path: allow}]", ENCRYPTED),
+        ("transformers: [allow]", ENCRYPTED),
+        ("patches: [{patch: '[{path: /metadata/annotations/sluiceway.dev~1allow-ciphertext}]'}]", ENCRYPTED),
+    ],
+)
+def test_a_file_that_may_be_meant_as_ciphertext_is_not_decrypted(tmp_path, monkeypatch, overlay, expected):
+    monkeypatch.setattr(decryption, "decrypt", lambda *_: b"plain")
+    files = {
+        "web/kustomization.yaml": f"resources: [../base]\n{overlay}",
+        "web/allow": f"annotations: {ALLOW}",
+        "base/kustomization.yaml": "configMapGenerator: [{files: [file]}]",
+        "base/file": ENCRYPTED,
+    }
+
+    assert copy_of(tmp_path, files)["base/file"] == expected
