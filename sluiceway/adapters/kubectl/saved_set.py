@@ -74,21 +74,27 @@ def run_with_set(kubectl: Kubectl, action: Callable[[SavedSet], _Result]) -> _Re
     """Write the set, and pass it to ``action``.
 
     An encrypted custom object first stays encrypted, because its operator may decrypt it. If the
-    cluster then says that its kind has no field ``sops``, it is decrypted for a second attempt.
+    cluster then says that its kind has no field ``sops``, that kind is decrypted for a new attempt.
     """
-    workplace = kubectl.workplace
-    rendered = render(workplace, kubectl.commands)
-    if not any("lastmodified" in as_mapping(item.tree.get("sops")) for item in rendered.manifests):
-        return action(_save_set(kubectl, rendered))
-
     quiet_commands = replace(kubectl.commands, expected_errors=(_UNKNOWN_SOPS_FIELD,))
-    try:
-        return action(_save_set(replace(kubectl, commands=quiet_commands), rendered))
-    except StepFailed as error:
-        if error.reason.id != "sops-field":
-            raise
-    rendered = render(workplace, kubectl.commands, SourceReader(workplace, decrypts_custom=True))
-    return action(_save_set(kubectl, rendered))
+    plain_kinds: set[str] = set()
+    while True:
+        reader = SourceReader(kubectl.workplace, plain_kinds=plain_kinds)
+        rendered = render(kubectl.workplace, kubectl.commands, reader)
+        encrypted_kinds = {
+            manifest.kind
+            for manifest in rendered.manifests
+            if "lastmodified" in as_mapping(manifest.tree.get("sops"))
+        }
+        if encrypted_kinds <= plain_kinds:
+            return action(_save_set(kubectl, rendered))
+        try:
+            return action(_save_set(replace(kubectl, commands=quiet_commands), rendered))
+        except StepFailed as error:
+            kind = error.reason.names.get("kind", "")
+            if error.reason.id != "sops-field" or kind in plain_kinds:
+                raise
+            plain_kinds.add(kind)
 
 
 def _save_set(kubectl: Kubectl, rendered: Rendered) -> SavedSet:

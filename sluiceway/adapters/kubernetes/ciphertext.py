@@ -75,12 +75,12 @@ def split_documents(content: str) -> list[str]:
 
 def is_meant_for_operator(document: str) -> bool:
     """Check whether an object's annotation, or the name of its kind, asks for ciphertext."""
-    try:
-        tree = as_mapping(goyaml.load(document))
-    except goyaml.UnreadableYAML:
-        return False
-    without_metadata = {key: node for key, node in tree.items() if key != "sops"}
+    without_metadata = {key: node for key, node in _parse(document).items() if key != "sops"}
     return _allows_ciphertext(LiveObject(without_metadata))
+
+
+def read_kind(document: str) -> str:
+    return LiveObject(_parse(document)).kind
 
 
 def incomplete_file_reason(file: str) -> Reason:
@@ -127,6 +127,13 @@ def undeclared_sops_reason(tree: Tree, undeclared: Iterable[Path], location: str
         names={"kind": live.kind, "object": live.name},
         id="sops-field",
     )
+
+
+def _parse(document: str) -> Tree:
+    try:
+        return as_mapping(goyaml.load(document))
+    except goyaml.UnreadableYAML:
+        return {}
 
 
 def _allows_ciphertext(live: LiveObject) -> bool:

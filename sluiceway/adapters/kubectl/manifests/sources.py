@@ -1,5 +1,6 @@
 """Reads a stack's source files: decrypts those that SOPS encrypted, and fills in ``set``."""
 
+from collections.abc import Collection
 from pathlib import Path
 
 from sluiceway.adapters import decryption
@@ -20,14 +21,14 @@ class SourceReader:
     """Turns the content of a file in the repo into what kubectl or kustomize gets."""
 
     def __init__(
-        self, workplace: Workplace, *, is_neighbour: bool = False, decrypts_custom: bool = False
+        self, workplace: Workplace, *, is_neighbour: bool = False, plain_kinds: Collection[str] = ()
     ) -> None:
-        """``decrypts_custom`` is set once it is known that a custom kind has no field ``sops``."""
+        """``plain_kinds`` are the custom kinds that are known to have no field ``sops``."""
         if is_neighbour and workplace.stack.settings:
             raise NeedsOwnWorkplace
         self._workplace = workplace
         self._is_neighbour = is_neighbour
-        self._decrypts_custom = decrypts_custom
+        self._plain_kinds = plain_kinds
         self.placeholders = Placeholders(workplace.settings)
         self.has_decrypted = False
 
@@ -67,7 +68,8 @@ class SourceReader:
         documents = ciphertext.split_documents(text)
         are_meant = [ciphertext.is_meant_for_operator(document) for document in documents]
         # A custom kind may have a field `sops` of its own. Only the cluster knows.
-        may_all_be_meant = not self._decrypts_custom and not ciphertext.is_refused_file(text)
+        has_plain_kind = any(ciphertext.read_kind(part) in self._plain_kinds for part in documents)
+        may_all_be_meant = not has_plain_kind and not ciphertext.is_refused_file(text)
         if all(are_meant) or may_all_be_meant:
             return data
 

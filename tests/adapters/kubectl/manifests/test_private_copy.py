@@ -131,3 +131,12 @@ def test_a_file_that_may_be_meant_as_ciphertext_is_not_decrypted(tmp_path, monke
     }
 
     assert copy_of(tmp_path, files)["base/file"] == expected
+
+
+@pytest.mark.parametrize(("kind", "is_decrypted"), [("Database", True), ("Vault", False)])
+def test_only_the_custom_kinds_without_a_sops_field_are_decrypted(tmp_path, monkeypatch, kind, is_decrypted):
+    monkeypatch.setattr(decryption, "decrypt", lambda *_: b"plain")
+    content = f"apiVersion: example.com/v1\nkind: {kind}\n{ENCRYPTED}".encode()
+    reader = SourceReader(workplace(root=tmp_path), plain_kinds={"Database"})
+
+    assert reader.read_yaml(tmp_path / "object.yaml", content) == (b"plain" if is_decrypted else content)
