@@ -47,12 +47,13 @@ def find_rollback_blocker(
     client: HelmClient, readings: ReleaseReadings, forecast: Forecast
 ) -> str | None:
     """Return why helm must not undo this deploy if it fails, or None if that would be safe."""
-    stored, rendered, live = readings.stored, readings.rendered, readings.live
-    # Only the render knows which kinds have no namespace. A stored hook was read as it is stored.
-    plain_objects = [manifest for manifest in stored if not manifest.is_hook]
-    previous = drop_namespaces(plain_objects, readings.mode.cluster_kinds)
-    previous += [manifest for manifest in stored if manifest.is_hook]
-    if risk := find_undo_risk(readings.history, previous, rendered, live):
+    rendered, live = readings.rendered, readings.live
+    # Only the CRDs reveal which kinds have no namespace. A stored hook was read as it is stored.
+    plain_objects = [manifest for manifest in readings.stored if not manifest.is_hook]
+    stored = drop_namespaces(plain_objects, readings.mode.cluster_kinds)
+    stored += [manifest for manifest in readings.stored if manifest.is_hook]
+
+    if risk := find_undo_risk(readings.history, stored, rendered, live):
         return risk
     if risk := find_ignored_fields_risk(
         client.target.ignored, stored, rendered, live, is_helm_3=readings.is_helm_3
