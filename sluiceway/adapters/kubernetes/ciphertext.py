@@ -7,10 +7,16 @@ Deploying it would replace a working password with its ciphertext, without any e
 import re
 from base64 import b64encode
 from collections.abc import Iterable, Iterator
-from typing import Any
 
 from sluiceway.adapters.kubernetes import goyaml
-from sluiceway.adapters.kubernetes.objects import LiveObject, Tree, as_list, as_mapping, is_built_in
+from sluiceway.adapters.kubernetes.objects import (
+    LiveObject,
+    Tree,
+    as_list,
+    as_mapping,
+    is_built_in,
+    walk_nodes,
+)
 from sluiceway.adapters.kubernetes.secrets import decode_base64
 from sluiceway.model import sops
 from sluiceway.model.paths import Path
@@ -48,7 +54,9 @@ def is_refused(tree: Tree, *, search_strings: bool = True) -> bool:
     decoded_values = (data.decode("latin-1") for data in decode_base64_fields(live))
     is_encrypted = any(map(_is_ciphertext, decoded_values))
     if not is_encrypted and search_strings:
-        is_encrypted = any(map(_is_ciphertext, _all_strings(tree)))
+        is_encrypted = any(
+            _is_ciphertext(node) for node in walk_nodes(tree) if isinstance(node, str)
+        )
     return is_encrypted and not _allows_ciphertext(live)
 
 
@@ -160,16 +168,3 @@ def decode_base64_fields(live: LiveObject) -> Iterator[bytes]:
     field = _BASE64_FIELD_BY_KIND.get(live.kind, "")
     for value in as_mapping(live.tree.get(field)).values():
         yield decode_base64(value) or b""
-
-
-def _all_strings(tree: Any) -> Iterator[str]:
-    pending = [tree]
-    # YAML aliases can make one node appear many times.
-    visited_ids = set[int]()
-    while pending:
-        node = pending.pop()
-        if isinstance(node, str):
-            yield node
-        elif isinstance(node, dict | list) and id(node) not in visited_ids:
-            visited_ids.add(id(node))
-            pending.extend(node.values() if isinstance(node, dict) else node)

@@ -4,7 +4,7 @@ An object is kept as the parsed tree that a tool printed. Any node of that tree 
 have an unexpected type, so it is read through ``as_mapping``, ``as_list`` and ``as_string``.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -250,6 +250,20 @@ def is_built_in(group: str) -> bool:
 def is_cluster_scoped(group: str, kind: str) -> bool:
     """Check whether a built-in kind has no namespace. Returns False for every custom kind."""
     return kind in _CLUSTER_SCOPED_KINDS.get(group, ())
+
+
+def walk_nodes(tree: Any) -> Iterator[Any]:
+    """Yield every node in document order. A map or list that YAML aliases repeat comes once."""
+    pending = [tree]
+    visited_ids = set[int]()
+    while pending:
+        node = pending.pop()
+        if isinstance(node, dict | list):
+            if id(node) in visited_ids:
+                continue
+            visited_ids.add(id(node))
+            pending.extend(reversed(node.values() if isinstance(node, dict) else node))
+        yield node
 
 
 def as_mapping(node: Any) -> Tree:

@@ -14,6 +14,7 @@ from sluiceway.adapters.kubernetes.objects import (
     LiveObject,
     as_mapping,
     as_string,
+    walk_nodes,
 )
 from sluiceway.adapters.kubernetes.tree_diff import Difference, Side, TreeDiff
 from sluiceway.model.paths import Path
@@ -175,13 +176,5 @@ def _adds_secret_reference(difference: Difference) -> bool:
 
 
 def _contains_secret_reference(tree: Any) -> bool:
-    pending = [tree]
-    while pending:
-        node = pending.pop()
-        if isinstance(node, dict):
-            if any(map(_SECRET_REFERENCE.search, node)):
-                return True
-            pending.extend(node.values())
-        elif isinstance(node, list):
-            pending.extend(node)
-    return False
+    maps = (node for node in walk_nodes(tree) if isinstance(node, dict))
+    return any(_SECRET_REFERENCE.search(key) for keys in maps for key in keys)

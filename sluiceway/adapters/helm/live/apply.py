@@ -160,13 +160,14 @@ class ObjectApply:
             return True
         # That leaves the edited fields that the chart changes or drops.
         intact_paths = {field.live_path for field in self._rendered_fields if field.is_equivalent}
-        unchanged = [(field.live_path, field.manifest_value) for field in self._rendered_fields]
+        rendered_values = {field.live_path: field.manifest_value for field in self._rendered_fields}
+        lingering_paths = {field.live_path for field in self.lingering_fields}
         return any(
             not field.is_equivalent
             and without_helm(field.owners)
             and field.live_path not in intact_paths
-            and field not in self.lingering_fields
-            and (field.live_path, field.manifest_value) not in unchanged
+            and field.live_path not in lingering_paths
+            and (field.live_path, field.manifest_value) not in rendered_values.items()
             for field in self._stored_fields
         )
 

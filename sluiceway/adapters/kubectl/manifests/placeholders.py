@@ -16,7 +16,7 @@ from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.manifests.documents import BYTE_ORDER_MARK, split_chunks
 from sluiceway.adapters.kubectl.manifests.manifest import MAX_SET_BYTES, Manifest
 from sluiceway.adapters.kubernetes import ciphertext, gojson
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, walk_nodes
 from sluiceway.model.reasons import Reason
 from sluiceway.model.settings import SettingValue
 from sluiceway.model.text import join_names
@@ -268,23 +268,17 @@ def _list_strings(manifest: Manifest) -> Iterator[str]:
 
 def _walk_strings(tree: Any) -> Iterator[str]:
     """Yield all keys and strings."""
-    pending = [tree]
-    while pending:
-        node = pending.pop()
+    for node in walk_nodes(tree):
         if isinstance(node, str):
             yield node
         elif isinstance(node, dict):
-            pending += [*node, *node.values()]
-        elif isinstance(node, list):
-            pending += node
+            yield from node
 
 
-def _find_images(node: Any) -> Iterator[str]:
-    if isinstance(node, dict) and isinstance(node.get("image"), str):
-        yield node["image"]
-    if isinstance(node, dict | list):
-        for child in node.values() if isinstance(node, dict) else node:
-            yield from _find_images(child)
+def _find_images(tree: Any) -> Iterator[str]:
+    for node in walk_nodes(tree):
+        if isinstance(node, dict) and isinstance(node.get("image"), str):
+            yield node["image"]
 
 
 def _left_over_reason(name: str, manifest: Manifest) -> Reason:

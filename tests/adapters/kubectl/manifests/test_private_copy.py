@@ -9,6 +9,7 @@ from sluiceway.adapters.kubectl.manifests.placeholders import Placeholders
 from sluiceway.adapters.kubectl.manifests.private_copy import KustomizeSources
 from sluiceway.adapters.kubectl.manifests.sources import SourceReader
 from sluiceway.adapters.kubernetes import goyaml
+from sluiceway.adapters.kubernetes.objects import walk_nodes
 from sluiceway.model.settings import SettingValue
 from tests.adapters.kubectl.factories import workplace
 
@@ -33,6 +34,14 @@ def test_only_the_strings_of_a_document_are_filled(source, expected):
 
     assert goyaml.load(filled) == expected
     assert filled.count("\n") == source.count("\n")
+
+
+def test_what_aliases_repeat_is_searched_for_placeholders_once():
+    value = ["x"]
+    for _ in range(60):
+        value = [value, value]
+
+    assert sum(node == "x" for node in walk_nodes(value)) == 1
 
 
 def copy_of(tmp_path, files, links=()):
