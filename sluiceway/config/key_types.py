@@ -67,12 +67,16 @@ def _check_glob(value: str) -> str:
             "are special"
         )
     glob = repo_path(value)
+    reject_partial_double_star(glob)
+    return glob
+
+
+def reject_partial_double_star(glob: str) -> None:
     if any("**" in segment and segment != "**" for segment in glob.split("/")):
         raise ValueError(
             "has `**` next to other characters: use `**` alone between slashes, or `*` within a "
             "name"
         )
-    return glob
 
 
 def _check_input_glob(value: str) -> str:

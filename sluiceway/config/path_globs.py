@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import FindsStacks, RecognisesDirectories
+from sluiceway.config.key_types import reject_partial_double_star
 from sluiceway.config.search import (
     MAX_DIRECTORIES,
     SKIPPED_DIRECTORIES,
@@ -54,12 +55,8 @@ class DirectoryMatcher:
             return True
 
     def _find_matches(self, glob: str) -> Iterable[str]:
+        reject_partial_double_star(glob)
         segments = glob.split("/")
-        if any("**" in segment and segment != "**" for segment in segments):
-            raise ValueError(
-                "has `**` next to other characters: use `**` alone between slashes, or `*` within "
-                "a name"
-            )
 
         paths = {"."}
         for index, segment in enumerate(segments):

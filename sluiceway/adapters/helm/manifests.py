@@ -14,6 +14,7 @@ from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.helm.errors import CHART_FILE_PATTERN
 from sluiceway.adapters.kubernetes import goyaml, helm_ownership
 from sluiceway.adapters.kubernetes.objects import (
+    TASK_KINDS,
     LiveObject,
     ObjectRef,
     as_mapping,
@@ -101,7 +102,7 @@ class ChartManifest:
     @property
     def is_task(self) -> bool:
         """Whether creating the object runs something once."""
-        return self.is_job or self.group_kind == ("", "Pod")
+        return self.group_kind in TASK_KINDS
 
     @property
     def has_random_name(self) -> bool:

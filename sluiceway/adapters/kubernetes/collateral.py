@@ -12,7 +12,7 @@ result is unknown. The search for dependents skips the kinds that the account ca
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Protocol
 
 from sluiceway.adapters.kubernetes.digests import is_key_config_map
@@ -124,6 +124,14 @@ def is_deleted_with(stateful_set: LiveObject, claim: LiveObject) -> bool:
     ordinal = find_claim_ordinal(stateful_set, claim)
     is_in_use = ordinal is not None and ordinal in _list_ordinals(stateful_set)
     return is_in_use and _deletes_claims(stateful_set, "whenDeleted")
+
+
+def describe_lost_contents(live: LiveObject) -> Iterator[str]:
+    """Yield a warning if deleting ``live`` deletes objects that no row lists."""
+    if live.is_namespace:
+        yield f"{live.address} is deleted with everything that is in that namespace"
+    elif is_definition(live):
+        yield f"{live.address} is deleted with every object of its kind, in every namespace"
 
 
 def is_stateful_set(live: LiveObject) -> bool:

@@ -18,6 +18,9 @@ STRING_MAPS = frozenset(
 SECRET_DATA_FIELDS = frozenset({"data", "stringData"})
 """The fields that contain a Secret's values. Even the keys below them are never shown."""
 
+TASK_KINDS = frozenset({("batch", "Job"), ("", "Pod")})
+"""Creating an object of these kinds runs something once."""
+
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """The annotation in which a client-side apply stores the whole manifest, even a Secret's data."""
 

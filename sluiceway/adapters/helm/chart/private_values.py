@@ -18,7 +18,7 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.sides import Sensitive
 from sluiceway.model.trees import Float, get_at_path, is_same_tree
 
-_SMALLEST_WITH_EXPONENT = 1_000_000
+SMALLEST_WITH_EXPONENT = 1_000_000
 """Helm reads every number as a float, and Go prints one of this size like ``1e+06``."""
 
 
@@ -73,7 +73,7 @@ def spell_with_exponent(value: Any) -> list[str]:
     """Return how a template prints a large number. The list is empty for any other value."""
     is_number = isinstance(value, int | float | Float)
     spellings = go_number_spellings(value) if is_number else ()
-    return [text for text in spellings if abs(float(text)) >= _SMALLEST_WITH_EXPONENT]
+    return [text for text in spellings if abs(float(text)) >= SMALLEST_WITH_EXPONENT]
 
 
 def _decrypt_file(workplace: Workplace, name: str, private_name: str) -> PrivateFile:

@@ -67,8 +67,7 @@ def _needs(neighbour: Neighbour, obj: LiveObject) -> bool:
     if neighbour.declares(obj):
         return True
     if collateral.is_definition(obj):
-        group, kind = crd.defined_kind(obj)
-        return any(address.startswith(f"{kind}.{group}/") for address in neighbour.addresses or ())
+        return neighbour.uses_kind(*crd.defined_kind(obj))
     return obj.is_namespace and neighbour.uses_namespace(obj.name)
 
 

@@ -24,7 +24,10 @@ from sluiceway.adapters.helm.release import (
     release_address,
 )
 from sluiceway.adapters.helm.target import HelmTarget
-from sluiceway.adapters.kubernetes.collateral import find_collateral, is_definition
+from sluiceway.adapters.kubernetes.collateral import (
+    describe_lost_contents,
+    find_collateral,
+)
 from sluiceway.adapters.kubernetes.digests import SealInput, equivalent_seals, seal_objects
 from sluiceway.adapters.kubernetes.object_changes import delete_change
 from sluiceway.adapters.kubernetes.objects import LiveObject
@@ -158,10 +161,7 @@ def _describe_destroy(client: HelmClient, plan: DestroyPlan, release: Release) -
 
     yield from plan.hooks.notes
     for obj in plan.deleted:
-        if obj.is_namespace:
-            yield f"{obj.address} is deleted with everything that is in that namespace"
-        elif is_definition(obj):
-            yield f"{obj.address} is deleted with all objects of its kind, in every namespace"
+        yield from describe_lost_contents(obj)
 
     on_row = {change.address for change in plan.hooks.changes} | {obj.address for obj in plan.lost}
     deleted_namespaces = {obj.name for obj in plan.deleted if obj.is_namespace}

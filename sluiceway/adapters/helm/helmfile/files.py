@@ -12,6 +12,7 @@ import yaml
 
 from sluiceway.adapters.helm.chart.yaml_files import UnreadableFile, parse_mapping, read_text
 from sluiceway.adapters.helm.helmfile.scalars import load_document
+from sluiceway.adapters.json_trees import as_list
 from sluiceway.adapters.source_tree import walk_source_directories
 
 _HELMFILE_NAME = re.compile(r"(?:.*[-_.])?helmfile(?:[-_.].*)?\.ya?ml(?:\.gotmpl)?")
@@ -65,14 +66,6 @@ def find_helmfiles(root: Path) -> list[Helmfile]:
             helmfiles[path] = _read_helmfile(root, path)
             pending += _list_nested_files(helmfiles[path])
     return [helmfiles[path] for path in sorted(helmfiles)]
-
-
-def as_mapping(node: object) -> dict[str, Any]:
-    return node if isinstance(node, dict) else {}
-
-
-def as_list(node: object) -> list[Any]:
-    return node if isinstance(node, list) else []
 
 
 def _read_helmfile(root: Path, path: str) -> Helmfile:

@@ -8,8 +8,9 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from sluiceway.adapters.base import Proposal
-from sluiceway.adapters.helm.helmfile.files import Helmfile, NotTaken, as_list, as_mapping
+from sluiceway.adapters.helm.helmfile.files import Helmfile, NotTaken
 from sluiceway.adapters.helm.helmfile.releases import convert_release, find_local_chart, is_enabled
+from sluiceway.adapters.json_trees import as_list, as_mapping
 from sluiceway.adapters.layout import path_and_parents
 
 _TAKEN_KEYS = frozenset(

@@ -10,9 +10,10 @@ from pydantic import ValidationError
 
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.helm.chart.charts import CHART_FILE
-from sluiceway.adapters.helm.helmfile.files import Helmfile, NotTaken, as_list, as_mapping
+from sluiceway.adapters.helm.helmfile.files import Helmfile, NotTaken
 from sluiceway.adapters.helm.helmfile.values import merge, read_values, read_values_file
 from sluiceway.adapters.helm.options import HelmOptions
+from sluiceway.adapters.json_trees import as_list, as_mapping
 
 _TAKEN_KEYS = frozenset(
     """

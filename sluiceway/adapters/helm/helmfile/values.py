@@ -10,16 +10,16 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from sluiceway.adapters.helm.chart.private_values import SMALLEST_WITH_EXPONENT
 from sluiceway.adapters.helm.chart.yaml_files import UnreadableFile, parse_mapping, read_text
-from sluiceway.adapters.helm.helmfile.files import Helmfile, NotTaken, as_list, as_mapping
+from sluiceway.adapters.helm.helmfile.files import Helmfile, NotTaken
+from sluiceway.adapters.json_trees import as_list, as_mapping
 
 _PLAIN_KEY = re.compile(r"[A-Za-z_][A-Za-z0-9_-]*")
 _UNESCAPED_DOT = re.compile(r"(?<!\\)\.")
 _INTEGER = re.compile(r"0|-?[1-9][0-9]{0,17}")
 _KEYWORDS = {"true": True, "false": False, "null": None}
 _VALS_REFERENCE = re.compile(r"ref\+[a-z0-9]+://")
-_SMALLEST_WITH_EXPONENT = 1_000_000
-"""From a values file, helm renders a number of this size as ``1e+06``. From ``--set`` it doesn't."""
 
 
 @dataclass
@@ -116,8 +116,9 @@ def _read_set_item(item: Mapping[str, Any], doubts: list[str], *, is_typed: bool
             raise NotTaken(f"sets `{name}` to a list or a mapping")
         if not is_typed or not _INTEGER.fullmatch(text):
             return _KEYWORDS.get(text.lower(), text) if is_typed else text
-        if abs(int(text)) < _SMALLEST_WITH_EXPONENT:
+        if abs(int(text)) < SMALLEST_WITH_EXPONENT:
             return int(text)
+        # From `--set` helm keeps such a number as it is, but not from a values file.
         doubts.append(f"`{name}` is now a string, because helm would write it with an exponent")
         return text
 

@@ -11,11 +11,9 @@ from sluiceway.adapters.kubectl.ownership.drift import OwnershipReport
 from sluiceway.adapters.kubectl.saved_set import SavedSet
 from sluiceway.adapters.kubernetes.collateral import find_collateral, is_stateful_set
 from sluiceway.adapters.kubernetes.managed_fields import managed_entries
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import TASK_KINDS, LiveObject
 from sluiceway.model.facts import Collateral, Facts
 from sluiceway.model.order import sorted_unique
-
-_KINDS_THAT_RUN_CODE = frozenset({("batch", "Job"), ("", "Pod")})
 
 _CREATES_NEED_PRUNE_NOTE = (
     "without prune there is no inventory, so a new object can't be told from one that was deleted "
@@ -36,7 +34,7 @@ def collect_facts(
     code_types = [
         pair.manifest.kind
         for pair in changed_pairs
-        if (pair.manifest.group, pair.manifest.kind) in _KINDS_THAT_RUN_CODE
+        if (pair.manifest.group, pair.manifest.kind) in TASK_KINDS
     ]
 
     overwritten = [change.address for change in ownership.drift.drift]

@@ -13,7 +13,7 @@ from typing import Generic, NamedTuple, TypeVar
 from sluiceway.adapters.kubectl.manifests.manifest import Identity, Manifest
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory, is_inventory
 from sluiceway.adapters.kubernetes import crd
-from sluiceway.adapters.kubernetes.collateral import is_definition
+from sluiceway.adapters.kubernetes.collateral import describe_lost_contents, is_definition
 from sluiceway.adapters.kubernetes.helm_ownership import is_helm_entry
 from sluiceway.adapters.kubernetes.managed_fields import (
     BEFORE_FIRST_APPLY,
@@ -226,10 +226,7 @@ def _check_already_deleted(live: LiveObject) -> str | None:
 
 
 def _deletion_warnings(live: LiveObject) -> Iterator[str]:
-    if live.is_namespace:
-        yield f"{live.address} is deleted with everything that is in that namespace"
-    if is_definition(live):
-        yield f"{live.address} is deleted with every object of its kind, in every namespace"
+    yield from describe_lost_contents(live)
     if terminating := _check_already_deleted(live):
         yield f"{live.address}: {terminating}"
     elif live.finalizers:
