@@ -1,4 +1,4 @@
-"""Finds the directories that a ``path`` with ``*`` stands for."""
+"""Finds the directories that match a ``path`` with ``*``."""
 
 import os
 from collections.abc import Iterable, Iterator, Mapping

@@ -142,7 +142,7 @@ def read_config(root: Path, find: AdapterLookup = find_adapter) -> Reading:
 def read_other_version(name: str, content: bytes, root: Path) -> Config | None:
     """Read the config file of another commit, or return None if it is invalid.
 
-    That commit's files are not at hand. So path globs are matched in ``root``, where they may match
+    That commit's files are not available. So path globs are matched in ``root``, where they may match
     nothing, and the options of the entries are not validated.
     """
     text = decode(content)

@@ -172,7 +172,7 @@ class KubectlAdapter(BuiltInAdapter):
         root: Path,
         environment: Mapping[str, str],  # noqa: ARG002
     ) -> list[FileProblem]:
-        """Warn of what would fail a preview: lasting ciphertext, or a destroy without prune."""
+        """Report what would fail a preview: undecryptable files, or a destroy without prune."""
         from sluiceway.adapters.encrypted_files import as_check_problems
         from sluiceway.adapters.kubectl.manifests.encrypted import find_encrypted_inputs
 

@@ -117,7 +117,9 @@ def _compare_items(
         was_set = get_at_path(old, leaf) is not MISSING
         is_set = get_at_path(new, leaf) is not MISSING
 
-        op: EditOp = "change" if was_set == is_set else "add" if is_set else "remove"
+        op: EditOp = "change"
+        if was_set != is_set:
+            op = "add" if is_set else "remove"
         has_both_sides = (old_text is not None, new_text is not None) == (was_set, is_set)
         shown = (ShownValue(new_path, old_text, new_text),) if has_both_sides else ()
         yield Edit(op, new_path, values=shown)

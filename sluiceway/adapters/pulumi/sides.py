@@ -63,7 +63,7 @@ class SideBuilder:
         return (*settings, *self.for_properties(step, planned.keys, step.old, step.new))
 
     def _for_new_object(self, step: Step) -> tuple[FieldSides, ...]:
-        """Return what the code states of an object: its inputs, without the provider's own."""
+        """Return what the code declares for an object: its inputs, without the provider's own."""
         if step.is_root:
             outputs = self._convert(step, step.new.get("outputs"))
             return (FieldSides((), after={"outputs": outputs}),) if outputs else ()
@@ -223,7 +223,7 @@ def _list_paths(keys: Iterable[ChangedKey]) -> list[Path]:
 
 
 def _get_side(tree: Any, path: Path) -> Any:
-    """Return the node at ``path``, or the marker that stands for a subtree above it."""
+    """Return the node at ``path``, or the marker that replaces a subtree above it."""
     for segment in path:
         if isinstance(tree, Sensitive) or tree is UNKNOWN:
             break

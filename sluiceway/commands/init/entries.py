@@ -69,7 +69,7 @@ def build_entries(stacks: Proposals) -> Entries:
 
 
 def _find_target(proposal: Proposal) -> str:
-    """Return the environment that a stack's name, or else its directory, stands for."""
+    """Return the environment that a stack, or else its directory, is named after."""
     if not _PATH_THAT_IS_AN_ID.fullmatch(proposal.path):
         return ""
     if proposal.environment:

@@ -142,7 +142,8 @@ def _write_settings(workplace: Workplace) -> PrivateFile:
     except (OverflowError, RecursionError, UnicodeEncodeError):
         reason = Reason(
             "preparation-failed",
-            f"a value of `set` is not UTF-8 text, is nested too deeply, or exceeds {MAX_FILE_MIB} MiB",
+            f"a value of `set` is not UTF-8 text, is nested too deeply, "
+            f"or exceeds {MAX_FILE_MIB} MiB",
             "Check the variables and outputs that the stack reads.",
         )
         raise StepFailed(reason) from None

@@ -9,7 +9,7 @@ A destroy keeps the release's history until every object is gone. A release in t
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Self
+from typing import NamedTuple, Self
 
 from sluiceway.adapters.helm import versions
 from sluiceway.adapters.helm.client import HelmClient
@@ -135,10 +135,16 @@ def _predict_hooks(client: HelmClient, last: Release, live: ClusterState) -> Hoo
     return hooks.predict(client, live, ())
 
 
+class _Claim(NamedTuple):
+    """A volume claim that a StatefulSet of the release made."""
+
+    live: LiveObject
+    is_deleted: bool
+
+
 def _find_claims(
     client: HelmClient, plan: DestroyPlan, manifests: Sequence[ChartManifest]
-) -> Iterator[tuple[LiveObject, bool]]:
-    """Yield each claim that a StatefulSet of the release made, and whether it will be deleted."""
+) -> Iterator[_Claim]:
     stateful_sets = [
         plan.live.get(manifest.ref) or manifest.object
         for manifest in manifests
@@ -161,10 +167,10 @@ def _find_claims(
             goes_along = stateful_set.uid in deleted_uids and collateral.is_deleted_with(
                 stateful_set, claim
             )
-            yield claim, goes_along or claim.deletion_time is not None
+            yield _Claim(claim, is_deleted=goes_along or claim.deletion_time is not None)
 
 
-def _with_consequences(plan: DestroyPlan, claims: Sequence[tuple[LiveObject, bool]]) -> DestroyPlan:
+def _with_consequences(plan: DestroyPlan, claims: Sequence[_Claim]) -> DestroyPlan:
     """Add the claims. An object doesn't stay if its namespace, its kind or its owners go."""
     namespaces = {obj.name for obj in plan.deleted if obj.is_namespace}
     kinds = {crd.defined_kind(obj) for obj in plan.deleted if collateral.is_definition(obj)}

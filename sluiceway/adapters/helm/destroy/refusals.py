@@ -37,7 +37,7 @@ _DROP_IT_FIRST = (
 
 
 def check_living_stacks(workplace: Workplace, lost: Sequence[LiveObject]) -> None:
-    """Refuse if another stack needs an object that is deleted, or if that can't be told."""
+    """Refuse if another stack needs an object that is deleted, or if that is unknown."""
     if not lost:
         return
     # The runtime refuses the destroy if a living stack has the same release.

@@ -96,14 +96,14 @@ def _to_json_data(tree: dict[Any, Any]) -> dict[str, Any]:
 
 
 def _drop_overridden(inline: Mapping[str, Any], later: Mapping[str, Any]) -> dict[str, Any]:
-    kept = {}
+    remaining = {}
     for key, value in inline.items():
         if key not in later:
-            kept[key] = value
+            remaining[key] = value
         elif isinstance(value, dict) and isinstance(later[key], dict):
             remainder = _drop_overridden(value, later[key])
-            kept.update({key: remainder} if remainder else {})
-    return kept
+            remaining.update({key: remainder} if remainder else {})
+    return remaining
 
 
 def _read_set_item(item: Mapping[str, Any], doubts: list[str], *, is_typed: bool) -> dict[str, Any]:

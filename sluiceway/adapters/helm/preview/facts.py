@@ -83,7 +83,7 @@ def _find_overwritten(readings: ReleaseReadings, applies: Sequence[ObjectApply])
 
 
 def _find_destroyed(readings: ReleaseReadings, changes: Sequence[Change]) -> dict[str, LiveObject]:
-    """Return what is deleted or replaced. A manifest stands in for an object that is unreadable."""
+    """Return what is deleted or replaced. For an unreadable object, return its manifest."""
     addresses = {change.address for change in changes if change.op in ("delete", "replace")}
     manifests: list[ChartManifest] = [diff.manifest for diff in readings.diffs]
     return {

@@ -73,10 +73,10 @@ def _delete_batch(kubectl: Kubectl, pruning: Pruning, done: list[str]) -> list[s
     # An object with another uid was deleted, and then created again by someone else.
     planned_uids = {live.uid for live in planned}
     survivors = {address: live for address, live in after.items() if live.uid in planned_uids}
-    gone = [live for live in planned if live.address not in survivors]
-    done += [f"deleted {live.address}" for live in gone]
+    deleted = [live for live in planned if live.address not in survivors]
+    done += [f"deleted {live.address}" for live in deleted]
 
-    takeover = find_late_takeover(kubectl, pruning, gone)
+    takeover = find_late_takeover(kubectl, pruning, deleted)
     if takeover.reason:
         raise StepFailed(takeover.reason)
     if survivors:

@@ -51,14 +51,14 @@ def find_encrypted_inputs(path: Path, root: Path, *, recursive: bool = False) ->
                 yield from _search_manifest_file(file, root)
 
 
-def _read_lasting_ciphertext(path: Path, root: Path) -> str:
+def _read_if_undecryptable(path: Path, root: Path) -> str:
     """Return the content of a file with ciphertext that can't be decrypted, else nothing."""
     content = read_if_encrypted(path, root)
     return "" if is_decryptable(content) else content
 
 
 def _search_manifest_file(path: Path, root: Path) -> Iterator[Reason]:
-    text = _read_lasting_ciphertext(path, root)
+    text = _read_if_undecryptable(path, root)
     if not text:
         return
 
@@ -82,7 +82,7 @@ def _search_kustomization(directory: Path, root: Path, visited: set[Path]) -> It
 
     kustomization = load_kustomization(directory)
     has_metadata = sops.is_metadata(kustomization.get("sops"))
-    if has_metadata and _read_lasting_ciphertext(directory / name, root):
+    if has_metadata and _read_if_undecryptable(directory / name, root):
         yield ciphertext.incomplete_file_reason(display_path(directory / name, root))
         return
 
@@ -96,7 +96,7 @@ def _search_kustomization(directory: Path, root: Path, visited: set[Path]) -> It
 
     for patch in _list_entries(kustomization, _PATCH_FIELDS):
         path = directory / (as_string(patch) or as_string(as_mapping(patch).get("path")))
-        text = _read_lasting_ciphertext(path, root)
+        text = _read_if_undecryptable(path, root)
         if sops.is_encrypted_file(text) and ciphertext.is_refused_file(text):
             yield ciphertext.incomplete_file_reason(display_path(path, root))
 
@@ -133,7 +133,7 @@ def _search_generator(
     for entry in entries:
         _, _, name = as_string(entry).rpartition("=")
         path = kustomization_file.parent / name
-        if sops.is_encrypted_file(_read_lasting_ciphertext(path, root)):
+        if sops.is_encrypted_file(_read_if_undecryptable(path, root)):
             encrypted_files.append(display_path(path, root))
     if encrypted_files:
         return [ciphertext.incomplete_file_reason(file) for file in dict.fromkeys(encrypted_files)]

@@ -66,19 +66,19 @@ class SourceReader:
             return data
         text = data.decode("utf-8-sig", "replace")
         documents = ciphertext.split_documents(text)
-        are_meant = [ciphertext.is_meant_for_operator(document) for document in documents]
+        for_operator = [ciphertext.is_meant_for_operator(document) for document in documents]
         # A custom kind may have a field `sops` of its own. Only the cluster knows.
         has_plain_kind = any(ciphertext.read_kind(part) in self._plain_kinds for part in documents)
-        may_all_be_meant = not has_plain_kind and not ciphertext.is_refused_file(text)
-        if all(are_meant) or may_all_be_meant:
+        may_be_for_operator = not has_plain_kind and not ciphertext.is_refused_file(text)
+        if all(for_operator) or may_be_for_operator:
             return data
 
         plain_text = self.decrypt(path, data)
         plain_documents = ciphertext.split_documents(plain_text.decode("utf-8", "surrogateescape"))
-        if not any(are_meant) or len(plain_documents) != len(documents):
+        if not any(for_operator) or len(plain_documents) != len(documents):
             return plain_text
-        choices = zip(are_meant, documents, plain_documents, strict=True)
-        chosen = [encrypted if is_meant else plain for is_meant, encrypted, plain in choices]
+        choices = zip(for_operator, documents, plain_documents, strict=True)
+        chosen = [encrypted if stays else plain for stays, encrypted, plain in choices]
         return _encode("---\n".join(chosen))
 
 

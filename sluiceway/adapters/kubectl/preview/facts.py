@@ -16,7 +16,7 @@ from sluiceway.model.facts import Collateral, Facts
 from sluiceway.model.order import sorted_unique
 
 _CREATES_NEED_PRUNE_NOTE = (
-    "without prune there is no inventory, so a new object can't be told from one that was deleted "
+    "without prune there is no inventory, so a new object looks like one that was deleted "
     "by hand. `autoDeploy` takes a create only with `prune: true`"
 )
 
@@ -24,7 +24,7 @@ _CREATES_NEED_PRUNE_NOTE = (
 def collect_facts(
     saved: SavedSet, pairing: Pairing, ownership: OwnershipReport
 ) -> tuple[Facts | None, list[str]]:
-    """Return the facts if a rule needs them, and notes on what can't be told."""
+    """Return the facts if a rule needs them, and notes on what is unknown."""
     workplace = saved.kubectl.workplace
     if not workplace.wants_facts:
         return None, []
