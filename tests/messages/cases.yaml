@@ -204,6 +204,7 @@ problems:
           - {path: d, tool: helm, options: {release: d, namespace: d, chart: web}}
           - {path: m, tool: helm, options: {release: m, namespace: m, chart: ./, repository: "oci://example.com"}}
           - {path: n, tool: helm, options: {release: "n", namespace: "n", chart: web, repository: example.com}}
+          - {path: login, tool: helm, options: {release: l, namespace: l, chart: web, version: 1.0.0, repository: "https://me:pw@example.com"}}
           - {path: e, tool: helm, options: {release: e, namespace: e, chart: "", version: latest}}
           - {path: f, tool: helm, options: {release: f, namespace: f, chart: "./ "}}
           - {path: g, tool: helm, options: {release: g, namespace: g, chart: repo/g}}
