@@ -5,7 +5,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from sluiceway.adapters.kubectl.pruning.deletion import find_late_takeover
+import pytest
+
+from sluiceway.adapters.errors import StepFailed
+from sluiceway.adapters.kubectl.pruning.deletion import delete_objects, find_late_takeover
 from sluiceway.adapters.kubectl.pruning.inventory import (
     LEAVING_ANNOTATION,
     STACK_ANNOTATION,
@@ -119,3 +122,20 @@ def test_denied_list_falls_back_to_the_own_inventory() -> None:
 
     assert reason is not None
     assert reason.names["holders"] == "another deploy of this stack"
+
+
+def test_object_that_survives_a_successful_delete_fails_the_deploy() -> None:
+    survivor = GONE[0].live.tree
+    terminating = live(
+        name="b", metadata={"deletionTimestamp": "2026-01-01T00:00:00Z", "finalizers": ["a.example/hold"]}
+    )
+    answers = Answers([Outcome("exited", 0), printed(survivor, terminating.tree), printed(MINE)])
+    pruning = Pruning(Inventory(OWN), leaving_mark=GOING, deletes=GONE)
+
+    with pytest.raises(StepFailed) as caught:
+        delete_objects(kubectl_for(workplace(answers)), pruning, {}, applied=())
+
+    failure = caught.value.failure
+    assert failure.reason.names == {"objects": "ConfigMap/t/a"}
+    assert failure.notes == ("ConfigMap/t/b is being deleted and waits for its finalizers (a.example/hold)",)
+    assert failure.done == ()
