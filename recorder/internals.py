@@ -101,7 +101,8 @@ def _describe_settings(command: Command) -> Iterator[str]:
         if (number := getattr(command, name)) is not None:
             yield f"{name}={number}"
     for name in _COMMAND_STRINGS:
-        if strings := getattr(command, name):
+        # An adapter replaces TMPDIR only if the path of its private directory is short.
+        if strings := set(getattr(command, name)) - {"TMPDIR"}:
             yield f"{name}={_summarise(strings)}"
     if command.stdin:
         yield f"stdin={_summarise([command.stdin.hex()])}"
