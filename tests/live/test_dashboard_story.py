@@ -21,6 +21,13 @@ pytestmark = pytest.mark.live
 TOKEN = "ghs_c4n4ry-t0ken"  # noqa: S105 - it opens nothing but the stand-in
 RIGHTS = {"contents": "read", "issues": "write", "deployments": "write", "actions": "read"}
 """What the shipped workflow gives the job, and nothing else."""
+WITHOUT_PACING = """
+import runpy
+from sluiceway.dashboard.github.client import connect
+connect.__kwdefaults__["pacing"] = 0
+runpy.run_module("sluiceway", run_name="__main__")
+"""
+"""Starts Sluiceway without its pauses between requests, which would be most of a story's time."""
 
 
 @dataclass
@@ -38,6 +45,7 @@ class Runner:
         (here / "event.json").write_text(json.dumps({**base, **(payload or {})}))
         answer = self.repo.run(
             *(words or ("auto",)),
+            python=("-c", WITHOUT_PACING),
             **self.server.environment(token=TOKEN),
             GITHUB_RUN_ID=str(run.id),
             GITHUB_RUN_ATTEMPT=str(run.attempt),
