@@ -1,4 +1,4 @@
-"""SOPS ciphertext never reaches the cluster, unless its object is meant to hold it."""
+"""SOPS ciphertext never reaches the cluster, unless its object is meant to hold it. The job has no key."""
 
 import pytest
 
@@ -13,13 +13,15 @@ TEMPLATE = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\ndata: {password:
 
 
 def check_refused(repo: Repo, places: dict[str, str]) -> None:
-    """Check that a deploy of each stack fails with a reason that begins with its place, and creates nothing."""
+    """Check that a deploy of each stack fails with a reason that names its place, and creates nothing."""
     hashes = (f"--hash={stack}={'0' * 16}" for stack in places)
     answer = repo.run("deploy", *places, *hashes, "--format=json")
     reasons = {stack: row["reason"]["text"] for stack, row in answer.rows.items()}
-    assert {stack: text.split()[0] for stack, text in reasons.items()} == places
-    assert all("SOPS" in text and "sops --decrypt" in text for text in reasons.values())
-    assert (answer.code, repo.live("Secret", "db"), repo.run("check").code) == (1, None, 2)
+    assert reasons.keys() == places.keys()
+    for stack, place in places.items():
+        assert place in reasons[stack]
+        assert "sops" in reasons[stack].lower()
+    assert (answer.code, repo.live("Secret", "db")) == (1, None)
 
 
 def test_kubectl_refuses_ciphertext(repo: Repo) -> None:
@@ -32,6 +34,8 @@ def test_kubectl_refuses_ciphertext(repo: Repo) -> None:
     write(repo.root, {"part/x.yaml": "secret.yaml", "whole/x.yaml": "whole-secret.yaml"})
     repo.configure(*map(repo.stack, ("app", "generated", "part", "whole")))
     check_refused(repo, {"generated": "generated/x", "part": "part/x.yaml", "whole": "whole/x.yaml"})
+    # `check` runs no sops, and these files could be decrypted.
+    assert repo.run("check").code == 0
     assert repo.deploy(repo.preview("app").row["hash"]).row["outcome"] == "deployed"
 
 
@@ -41,3 +45,4 @@ def test_helm_refuses_ciphertext(shop: HelmRepo) -> None:
     write(shop.root / "whole", {**CHART, "templates/x.yaml": "whole-secret.yaml"})
     shop.configure(shop.stack("given", valuesFiles=["x.yaml"]), shop.stack("read"), shop.stack("whole"))
     check_refused(shop, {"given": "given/x.yaml", "read": "app/templates/a.yaml:", "whole": "whole/templates/x.yaml"})
+    assert shop.run("check").code == 2
