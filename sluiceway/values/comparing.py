@@ -1,22 +1,24 @@
 """Compares the two sides of a field, and describes each difference in one ``ValueLine``.
 
 A secret that has been replaced is no longer known. So an old value is hidden if either side holds
-a secret, if the new one refers to a secret, or if it is removed from a stack that has secrets.
+a secret, or if the new one refers to a secret. In a stack that has secrets, it is also hidden if it
+is removed, or if its successor is not known yet.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from typing import Any
 
 from sluiceway.model.changes import EditOp, ValueLine, ValueRemark
 from sluiceway.model.paths import ItemName, Path, Segment, write_path
 from sluiceway.model.sides import MISSING, FieldSides
-from sluiceway.model.value_lines import DIGEST, DIGEST_CHANGES, FOLD_SIGN, HIDDEN, NOT_KNOWN, SECRET
+from sluiceway.model.value_lines import DIGEST, DIGEST_CHANGES, FOLD_SIGN, HIDDEN, SECRET
 from sluiceway.values.documents import list_comments
 from sluiceway.values.nodes import NULL, Document, Withheld, count_secret_references, identify
 from sluiceway.values.pairing import find_item_names, is_set, pair_items
 from sluiceway.values.redaction import Redactor
 from sluiceway.values.text_diff import diff_texts
+from sluiceway.values.vocabulary import reveal_vocabulary
 from sluiceway.values.writing import (
     MAX_LINE_LENGTH,
     MAX_VALUE_LENGTH,
@@ -30,6 +32,7 @@ from sluiceway.values.writing import (
 
 _MAX_TREE_LENGTH = 160
 """A map or a list that fits in this many characters is written on one line."""
+_HIDDEN_KEY = "***"
 
 
 class Comparer:
@@ -75,11 +78,7 @@ class Comparer:
         old, new = self._writer.resolve(old), self._writer.resolve(new)
 
         if isinstance(old, dict) and isinstance(new, dict):
-            for key in old | new:
-                old_child, new_child = old.get(key, MISSING), new.get(key, MISSING)
-                if old_child != new_child:
-                    child_path = (*path, self._redact_segment(key))
-                    yield from self._compare(child_path, old_child, new_child, hides_old=hides_old)
+            yield from self._compare_maps(path, old, new, hides_old=hides_old)
         elif isinstance(old, list) and isinstance(new, list):
             yield from self._compare_lists(path, old, new, hides_old=hides_old)
         elif isinstance(old, Document) and isinstance(new, Document):
@@ -87,12 +86,31 @@ class Comparer:
         else:
             yield self._describe_change(path, old, new, hides_old=hides_old)
 
+    def _compare_maps(
+        self, path: Path, old: dict[str, Any], new: dict[str, Any], *, hides_old: bool
+    ) -> Iterator[ValueLine]:
+        hides_removed_keys = self._adds_secret_name(old, new)
+        for key in old | new:
+            old_child, new_child = old.get(key, MISSING), new.get(key, MISSING)
+            if old_child != new_child:
+                is_hidden = hides_removed_keys and key not in new
+                child_path = (*path, _HIDDEN_KEY if is_hidden else self._redact_segment(key))
+                yield from self._compare(child_path, old_child, new_child, hides_old=hides_old)
+
+    def _adds_secret_name(self, old_names: Iterable[str], new_names: Iterable[str]) -> bool:
+        """Check for a new key or item name with a secret. A removed one may be its predecessor."""
+        added = set(new_names).difference(old_names)
+        return any(self._redactor.redact_name(name) != name for name in added)
+
     def _compare_lists(
         self, path: Path, old: list[Any], new: list[Any], *, hides_old: bool
     ) -> Iterator[ValueLine]:
         old_segments: list[Segment] = list(range(len(old)))
         new_segments: list[Segment] = list(range(len(new)))
-        if names := find_item_names(old, new):
+        names = find_item_names(old, new)
+        if names and self._adds_secret_name(*names):
+            names = None
+        if names:
             old_names, new_names = names
             new_indexes = {name: index for index, name in enumerate(new_names)}
             pairs = {
@@ -182,11 +200,11 @@ class Comparer:
         if old_text and new_text and not redactor.is_secret(old):
             return self._describe_text_change(line, old_text, new_text, hides_old=hides_old)
 
-        # Here an old string has no new string that takes its place.
-        is_deferred = isinstance(new, Withheld) and new.label == NOT_KNOWN
-        is_removed = _has_strings(old) and not is_deferred
-        old_writer = Writer(redactor, hides_old or (is_removed and self._hides_removed()))
-        return _describe_replacement(line, (old_writer, old), (self._writer, new))
+        # Here an old string has no successor, or one that is unknown and may hold a secret.
+        if not hides_old and _has_strings(old) and self._hides_removed():
+            hides_old = True
+            old = reveal_vocabulary(old, _get_last_key(path))
+        return _describe_replacement(line, (Writer(redactor, hides_old), old), (self._writer, new))
 
     def _describe_text_change(
         self, line: ValueLine, old: str, new: str, *, hides_old: bool
@@ -254,6 +272,10 @@ def _get_op(old: Any, new: Any) -> EditOp:
     if old is MISSING:
         return "add"
     return "remove" if new is MISSING else "change"
+
+
+def _get_last_key(path: Path) -> str:
+    return next((segment for segment in reversed(path) if isinstance(segment, str)), "")
 
 
 def _get_text(node: Any) -> str | None:

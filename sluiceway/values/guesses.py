@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from sluiceway.job_log.gaps import Gap
 from sluiceway.model.value_lines import DIGEST, SECRET
-from sluiceway.values.names import can_be_secret, is_digest, is_secret_name
+from sluiceway.values.names import can_be_secret, describes_secret, is_digest, is_secret_name
 
 _KEYWORD = re.compile(r"pass|pw|secret|token|key|cred|auth|checksum|hash|digest|md5|sha|etag")
 
@@ -24,7 +24,11 @@ _ASSIGNMENT = re.compile(
     re.MULTILINE | re.VERBOSE,
 )
 _OPTION = re.compile(r"""(?<![^\s"'])--?(?P<name>[\w.-]++)(?:[ \t]++|",\s*+(?="))(?!"?-)""")
-_DIRECTIVE = re.compile(r"^[ \t]*+(?P<name>[\w.-]++)[ \t]++(?=[^\s=:]\S*+[ \t\r]*+$)", re.MULTILINE)
+_DIRECTIVE = re.compile(
+    r"^[ \t]*+(?:(?:ENV|ARG|SetEnv|set)[ ])?(?P<name>[\w.-]++)[ \t]++(?=[^\s=:]\S*+[ \t\r]*+$)",
+    re.MULTILINE,
+)
+_CALL = re.compile(r"""\b(?:define|setenv|setProperty)\([ ]*+["'](?P<name>[\w.-]++)["'],[ ]*+""")
 _NAME_AND_VALUE = re.compile(
     r"""\b(?:name|key)[\\"']*+\s*+[:=]\s*+[\\"']*+(?P<name>[\w./-]++)"""
     r"""[\\"',\s]*+value[\\"']*+\s*+[:=][ \t]*+""",
@@ -33,10 +37,13 @@ _NAME_AND_VALUE = re.compile(
 
 _QUOTED_VALUE = re.compile(
     r"""
+    (?P<fence>"{3}|'{3}) (?P<triple>.*?) (?=(?P=fence)|\Z) | \[\s*+(?=["']) (?P<list>[^\]]*+) |
     "(?P<double>(?:[^"\\]|\\.)*+) | '(?P<single>(?:[^']|'')*+) | \\++"(?P<escaped>[^"\n]*+)
     """,
     re.DOTALL | re.VERBOSE,
 )
+_PARENT_KEY = re.compile(r"^(?P<indent>[ \t]*+)(?P<name>[\w.-]++):[ \t\r]*+(?=\n)", re.MULTILINE)
+_CHILD = re.compile(r"""(?:-[ ])?(?:(?P<key>[\w.-]++):(?:[ ]++|$))?["']?(?P<value>.*?)["']?""")
 _BLOCK_SCALAR = re.compile(r"[|>][-+0-9]{0,2}[ \t\r]*+(?=\n)")
 _NEXT_LINE = re.compile(r"\n(?P<indent>[ \t]*+)(?P<text>[^\n]*+)")
 _REST_OF_LINE = re.compile(r"[^\r\n]*+")
@@ -53,6 +60,13 @@ _SECRET_FORMS = (
     ),
     ("age-secret-key-", r"(?P<secret>AGE-SECRET-KEY-\w++)"),
     ("$", r"(?P<secret>\$(?:2[abxy]|apr1|argon2i?d?|[156])\$[\w./$=,+]{20,}+)"),
+    ("sha", r"(?P<secret>\{S?SHA\d{0,3}\}[\w+/=]{20,}+)"),
+    ("authorization:", r"(?i)\bauthorization: ?[a-z]{3,12} (?P<secret>[\w.~+/=-]{8,}+)"),
+    ("curl ", r"""\s(?:-u|--user)[ =]["']?[^\s:"']{1,256}+:(?P<secret>[^\s"']++)"""),
+    ("mysql", r"""\bmysql\w{0,8} [^\n|;&]{0,200}?(?<!\S)-p["']?(?P<secret>[^\s"']++)"""),
+    ("jdbc:oracle:", r"\bjdbc:oracle:\w++:\w++/(?P<secret>[^\s@]{1,256}+)@"),
+    ("login ", r"\blogin \S{1,256}+ password (?P<secret>\S++)"),
+    ("password:", r"(?i)(?<![\w:/-])password:(?P<secret>[^\s\"',;:]++)"),
     ("bearer ", r"\bBearer (?![a-z]++\b)(?P<secret>[\w.~+/=-]{8,}+)"),
     ("basic ", r"\bBasic (?![A-Z]?[a-z]++\b)(?P<secret>[\w+/=]{8,}+)"),
     ("@tcp(", r"(?<![\w.-])[\w.-]++:(?P<secret>\S{1,256})@tcp\("),
@@ -73,11 +87,12 @@ def guess_gaps(text: str) -> Iterator[Gap]:
     """Yield the parts of ``text`` to replace with ``SECRET`` or ``DIGEST``. They may overlap."""
     lowered = text.lower()
     if _KEYWORD.search(lowered):
-        for pattern in (_ASSIGNMENT, _OPTION, _NAME_AND_VALUE):
+        for pattern in (_ASSIGNMENT, _OPTION, _NAME_AND_VALUE, _CALL):
             yield from _find_named_values(text, pattern)
         # Two words on a line of their own are a setting in a file, but prose anywhere else.
         if "\n" in text:
             yield from _find_named_values(text, _DIRECTIVE)
+            yield from _find_nested_values(text)
 
     for required, pattern in _SECRET_PATTERNS:
         if required in lowered:
@@ -119,6 +134,29 @@ def _find_named_values(text: str, pattern: re.Pattern[str]) -> Iterator[Gap]:
             if word and is_digest(name, word[0]):
                 start = text.index(word[0], position)
                 yield Gap(start, start + len(word[0]), DIGEST)
+
+
+def _find_nested_values(text: str) -> Iterator[Gap]:
+    """Yield the values one level below a YAML key such as ``passwords``."""
+    for parent in _PARENT_KEY.finditer(text):
+        line = _NEXT_LINE.match(text, parent.end())
+        if not line or not is_secret_name(parent["name"]):
+            continue
+        indent = line["indent"]
+        is_list = indent == parent["indent"]
+        while line and line["indent"] == indent and len(indent) >= len(parent["indent"]):
+            if is_list and not line["text"].startswith("- "):
+                break
+            start = line.start("text")
+            child = _CHILD.fullmatch(text, start, start + len(line["text"].rstrip()))
+            if child and _is_secret_child(child["key"] or "", child["value"]):
+                yield Gap(*child.span("value"), SECRET)
+            line = _NEXT_LINE.match(text, line.end())
+
+
+def _is_secret_child(key: str, value: str) -> bool:
+    is_description = key == "key" or describes_secret(key)
+    return can_be_secret(value) and not is_description and not _is_number(value)
 
 
 def _find_value(text: str, name_match: re.Match[str]) -> tuple[int, int]:

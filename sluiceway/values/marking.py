@@ -20,6 +20,9 @@ MAX_DEPTH = 32
 # These annotations repeat a whole object, with the values that were secret when it was applied.
 _COPIES_OF_OBJECT = ("last-applied-configuration", "kapp.k14s.io/original")
 
+_SELECTOR_NEIGHBOURS = {"key": ("name", "path", "secretName"), "secretKey": ("remoteRef",)}
+"""Next to one of these, a key only selects an entry of a secret that is kept elsewhere."""
+
 _OPTION = re.compile(r"--?[\w.-]+")
 _PLAIN_WORD = re.compile(r"[A-Za-z][a-z]{0,11}|\d{1,5}")
 _BINARY_CHARACTER = re.compile("[\x00\ud800-\udfff\ufffd]")
@@ -96,8 +99,7 @@ class Marker:
             child_suspicion = suspicion.of_child(key)
             if name != key and is_secret_name(name):
                 child_suspicion = _Suspicion.OWN_NAME
-            elif key == "key" and not children.keys().isdisjoint(("name", "path", "secretName")):
-                # This selects one entry of a secret that is kept elsewhere.
+            elif not children.keys().isdisjoint(_SELECTOR_NEIGHBOURS.get(key, ())):
                 child_suspicion = _Suspicion.NONE
             marked[key] = self.mark(child, name, child_suspicion, depth)
         return marked

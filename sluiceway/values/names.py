@@ -8,19 +8,22 @@ _WORD = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
 
 _SECRET_WORD = re.compile(
     r"""
-    (?: (?:password|passwd|passphrase|secret|token|credential)s?\b
+    (?: (?:password|passwd|passphrase|passcode|secret|token|credential)s?\b
       | \b(?:pass|pwd|pw|creds|authorization|htpasswd|masterauth)\b
-      | (?:require|db|store|key|admin|root|user)pass\b
-      | (?:api|private|secret|access|account|master|signing|encryption|license|auth|shared|app)
-        [ ]?keys?\b
+      | (?:require|db|store|key|admin|root|user|bind|ldap|mail|smtp)(?:pass|pw)\b
+      | (?:password|secret|token)(?:value|string|text|plain)\b
+      | (?: api|private|priv|secret|access|account|master|signing|encryption|license|auth|shared
+          | app|jwt|hmac
+        ) [ ]?keys?\b
     )
     """,
     re.VERBOSE,
 )
 _OTHER_MEANING = re.compile(
     r"""
-    \bexisting\b | \b(?:pull|tls|from)[ ]secrets?$ | \bpassword[ ]key$   # references
-    | ^(?:max|min|num|automount)\b | \b(?:proxy|fastcgi|grpc|uwsgi)[ ]pass$
+    \bexisting\b.*\bsecrets?\b | \b(?:pull|tls|from)[ ]secrets?$ | \bpassword[ ]key$  # references
+    | ^(?:max|min|num)\b.*\b(?:tokens?|secrets|passwords)\b                           # counts
+    | ^automount\b | ^(?:proxy|fastcgi|grpc|uwsgi)[ ]pass$
     """,
     re.VERBOSE,
 )
@@ -32,7 +35,7 @@ _DESCRIBING_WORDS = frozenset(
     description title label labels annotation annotations header field prefix suffix env stdin
     ttl age time timeout duration lifetime interval period expiry expiration seconds minutes days
     length size count limit enabled disabled required authentication audience issuer scope scopes
-    region role usage spec
+    region role usage spec mounts volumes job
     """.split()  # noqa: SIM905 - as a list, this would take a hundred lines
 )
 _USER_WORDS = frozenset({"user", "username", "login", "email"})
@@ -69,6 +72,8 @@ def is_secret_name(name: str) -> bool:
 def describes_secret(name: str) -> bool:
     """Check whether a key in a map named like a secret only says where or what that secret is."""
     words = _split_words(name[-_MAX_NAME_LENGTH:])
+    if _OTHER_MEANING.search(" ".join(words)):
+        return True
     return bool(words) and (words[-1] in _DESCRIBING_WORDS or words[-1] in _USER_WORDS)
 
 

@@ -23,6 +23,8 @@ _MAX_SCHEMA_LINES = 40
 _CUT_CONTEXT = 60
 _INDENT = "  "
 
+_LONG_NUMBER = re.compile(r"\d{6,}")
+"""A secret of digits becomes a number when a template writes it into YAML without quotes."""
 _MISLEADING = re.compile(r"""^[\s"'(]|^::|\s$| → """)
 _YAML_SYNTAX = re.compile(r"^[*&!|>%@`#\[{]|^[-?](?: |$)|: | #|:$")
 _FLOW_SYNTAX = re.compile(r"[,\[\]{}]")
@@ -136,6 +138,8 @@ class Writer:
         if isinstance(node, Withheld):
             return node.label
         if isinstance(node, Bare):
+            if self.hides_strings and _LONG_NUMBER.fullmatch(node.text):
+                return HIDDEN
             return cut(node.text, max_length)
         if self.hides_strings and node:
             return HIDDEN

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from sluiceway.job_log.masking import HiddenValue, Masker, MaybeSecret
 from sluiceway.model.paths import ItemName
-from sluiceway.model.sides import MISSING, FieldSides, Sensitive, Unordered
+from sluiceway.model.sides import MISSING, UNKNOWN, FieldSides, Sensitive, Unordered
 from sluiceway.values.names import is_secret_name
 from tests.values.rows import create, object_lines, render_all, show, update, with_values
 
@@ -30,7 +30,8 @@ def assert_hidden(row, *secrets: str) -> None:
 
 def test_names() -> None:
     matching = (
-        "password DB_PASSWORD PGPASSWORD apiKey api_token clientSecret private_key SECRET_KEY_BASE db.pass secret_id"
+        "password DB_PASSWORD PGPASSWORD apiKey api_token clientSecret private_key SECRET_KEY_BASE db.pass secret_id "
+        "existingDbPassword maxMindLicenseKey HTTP_PROXY_PASS SECRETVALUE privkey jwtKey bindpw"
     )
     other = (
         "secretName automountServiceAccountToken_path existingSecret imagePullSecrets token_ttl passwordFile key "
@@ -65,6 +66,20 @@ GUESSED = [
     f"---\na: 1\n---\n- name: TOKEN\n  value: {SECRET}\n",
     json.dumps({"inner": json.dumps({"secret": SECRET})}),
     f'{{"a": 1, "a": 2, "token": "{SECRET}"}}',
+    f"curl -u admin:{SECRET} https://example.com",
+    f"curl -H 'Authorization: token {SECRET}'",
+    f"mysql -uroot -p{SECRET} shop",
+    f"jdbc:oracle:thin:app/{SECRET}@db",
+    f"machine example.com login me password {SECRET}",
+    f"user:me password:{SECRET}",
+    f'password = """\n{SECRET}\n"""\n',
+    f'run tokens=["a", "{SECRET}"]',
+    f"FROM a\nENV DB_PASSWORD {SECRET}\n",
+    f"define('DB_PASSWORD', '{SECRET}');",
+    f"a: &a 1\npasswords:\n  alice: a-b-c\n  bob: '{SECRET}'\n",
+    f"a: &a 1\ntokens:\n- {SECRET}\n",
+    f"a: &a 1\npassword:\n  {SECRET}\n",
+    "admin:{SHA}hunter5Mm5Pz8GgiULbPgzG37mj9g=",
     PEM,
     f"before\n{PEM}after\n",
     {"kubectl.kubernetes.io/last-applied-configuration": SECRET},
@@ -98,6 +113,10 @@ def test_what_looks_like_a_secret_is_hidden_in_base64() -> None:
         ["ssh://git@example.com/repo", "oci://registry:5000/web@sha256:0", "arn:aws:secretsmanager:a:1:secret:db"],
         "server_tokens off;\nproxy_pass http://web;\n",
         {"auth": {"database": "shop"}, "MAX_TOKENS": "4096", "url": "postgres://app@db:5432?user=a@b"},
+        {"secretKeys": {"userPasswordKey": "password"}, "extraSecretMounts": [{"subPath": "web"}]},
+        {"secretKey": "password", "remoteRef": {"key": "prod/db", "property": "password"}},
+        "a: &a 1\nsecret:\n  secretName: web\n  defaultMode: 420\ntokens:\nnext: b\n",
+        "mysql -uroot -p$DB_PASSWORD --port 1; mkdir -pv a",
         "an ordinary value",
     ],
 )
@@ -122,7 +141,7 @@ def test_a_known_secret_is_replaced_inside_a_text() -> None:
     assert show(MISSING, f"a {SECRET} b", known=[HiddenValue(SECRET)]) == ["+ x: a (secret) b"]
     assert show(MISSING, 123456, known=["123456"]) == ["+ x: (secret)"]
     assert show(MISSING, {f"user-{SECRET}": 1}, known=[SECRET]) == ["+ x: {user-***: 1}"]
-    assert show([], [{"name": SECRET}], known=[SECRET]) == ["+ x[***]: {name: (secret)}"]
+    assert show([], [{"name": SECRET}], known=[SECRET]) == ["+ x[0]: {name: (secret)}"]
 
 
 def test_a_short_secret_is_hidden_as_a_word() -> None:
@@ -149,6 +168,8 @@ YESTERDAY = {
     "a document": (json.dumps({"a": OLD, "b": 1}), json.dumps({"a": "none", "b": SECRET})),
     "a variable": (f"login {OLD}", "login $(LOGIN)"),
     "a reference": ({"value": OLD}, {"valueFrom": {"secretKeyRef": {"name": "db"}}}),
+    "a key": (json.dumps({OLD: 1}), json.dumps({SECRET: 1})),
+    "the name of an item": ([{"name": OLD}, {"name": "a"}], [{"name": "a"}, {"name": SECRET}]),
     "an item that shifts": (["-a", OLD, "-b"], ["-a", "plain", "-b", SECRET]),
     "an item of a set": (Unordered([OLD, "a", "b"]), Unordered([SECRET, "c"])),
 }
@@ -159,8 +180,14 @@ def test_the_secret_of_yesterday_is_hidden(before, after) -> None:
     assert_hidden(with_values(update(FieldSides(("x",), before, after)), known=[SECRET]), OLD, SECRET)
 
 
+def test_a_long_number_may_be_the_secret_of_yesterday() -> None:
+    before, after = "pin: 91827364\nport: 8080\n", f"code: {SECRET}\nport: 80\n"
+    assert show(before, after, known=[SECRET]) == ["- x.pin: (hidden)", "~ x.port: 8080 → 80", "+ x.code: (secret)"]
+
+
 @pytest.mark.parametrize(
-    ("before", "after"), [(OLD, MISSING), (OLD, ""), ({"a": [OLD]}, {}), (f"a\nuse {OLD}\nb\n", "a\nb\n")]
+    ("before", "after"),
+    [(OLD, MISSING), (OLD, UNKNOWN), (OLD, ""), ({"a": [OLD]}, {}), (f"a\nuse {OLD}\nb\n", "a\nb\n")],
 )
 def test_a_removed_string_is_hidden_only_in_a_stack_with_secrets(before, after) -> None:
     # The job may know the secrets of other stacks.
@@ -169,6 +196,15 @@ def test_a_removed_string_is_hidden_only_in_a_stack_with_secrets(before, after) 
         row = with_values(update(FieldSides(("x",), before, after)), known=[SECRET], inputs=[secret_input])
         assert_hidden(row, OLD)
         assert row.notes == ("(hidden) is an old value that may have been a secret.",)
+
+
+def test_a_removed_permission_network_or_limit_is_no_secret() -> None:
+    rule = {"resources": ["leases"], "verbs": ["get", OLD], "to": "10.0.0.0/8", "cpu": "100m", "note": "leases"}
+    assert show([rule], [], inputs=[Sensitive()]) == [
+        "- x[0]: {resources: [leases], verbs: [get, (hidden)], to: 10.0.0.0/8, cpu: 100m, note: (hidden)}"
+    ]
+    assert show("100m", MISSING, key="cpu", inputs=[Sensitive()]) == ["- cpu: 100m"]
+    assert show("10.0.0.0/8", MISSING, inputs=[Sensitive("10.0.0.0/8")]) == ["- x: (secret)"]
 
 
 def test_a_value_next_to_a_secret_is_hidden() -> None:
