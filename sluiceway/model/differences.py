@@ -1,9 +1,17 @@
 """Finds the part in which two strings differ, so that it is highlighted and never cut off."""
 
+import re
+from difflib import SequenceMatcher
 from itertools import takewhile
 
 _CHUNK = 256
 _MAX_WORD_LENGTH = 20
+
+_TOKEN = re.compile(r"[^\w.-]*+[\w.-]++|[^\w.-]++")
+"""A word with the punctuation before it."""
+_MAX_COMPARISONS = 10_000
+_MAX_DIFFERENCES = 4
+_MIN_LENGTH_TO_SPLIT = 40
 
 
 def count_common_ends(old: str, new: str) -> tuple[int, int]:
@@ -18,6 +26,34 @@ def count_common_words(old: str, new: str) -> tuple[int, int]:
     start -= _count_word_characters(old[max(0, start - _MAX_WORD_LENGTH) : start][::-1])
     end -= _count_word_characters(old[len(old) - end :][:_MAX_WORD_LENGTH])
     return start, end
+
+
+def split_at_differences(old: str, new: str) -> tuple[list[str], list[str]]:
+    """Split both strings into parts that are in turn common and different. The first is common."""
+    start, end = count_common_words(old, new)
+    old_middle, new_middle = old[start : len(old) - end], new[start : len(new) - end]
+    if max(len(old_middle), len(new_middle)) > _MIN_LENGTH_TO_SPLIT and (
+        parts := _split_by_words(old, new)
+    ):
+        return parts
+    prefix, suffix = old[:start], old[len(old) - end :]
+    return [prefix, old_middle, suffix], [prefix, new_middle, suffix]
+
+
+def _split_by_words(old: str, new: str) -> tuple[list[str], list[str]] | None:
+    """Find a few separate differences, as in a list with commas. Return None if there are many."""
+    old_words, new_words = _TOKEN.findall(old), _TOKEN.findall(new)
+    if len(old_words) * len(new_words) > _MAX_COMPARISONS:
+        return None
+    steps = SequenceMatcher(None, old_words, new_words, autojunk=False).get_opcodes()
+    if not 1 < sum(tag != "equal" for tag, *_ in steps) <= _MAX_DIFFERENCES:
+        return None
+
+    first = [] if steps[0][0] == "equal" else [""]
+    return (
+        first + ["".join(old_words[start:end]) for _, start, end, _, _ in steps],
+        first + ["".join(new_words[start:end]) for _, _, _, start, end in steps],
+    )
 
 
 def _count_common_start(old: str, new: str) -> int:

@@ -28,6 +28,12 @@ from sluiceway.reports.value_display import (
     select_lines,
 )
 
+VERSION_LABELS = tuple(
+    write_path(("metadata", "labels", label))
+    for label in ("helm.sh/chart", "chart", "app.kubernetes.io/version")
+)
+"""A new chart version changes these in every object, so they are the least interesting lines."""
+
 _EDIT_SIGNS = {"add": "+", "change": "~", "remove": "-", "reorder": "~"}
 
 # Drift uses words. A sign would suggest what the deploy does, which is the opposite.
@@ -98,6 +104,8 @@ def change_lines(change: Change, *, legacy: bool = False) -> list[FieldLine]:
         change = _as_in_earlier_versions(change)
     computed_keys = set(change.computed_keys) - set(change.replace_keys)
     lines = _describe_values(change) + _describe_paths(change, computed_keys)
+    if change.value_lines:
+        lines.sort(key=lambda line: line.name.endswith(VERSION_LABELS))
     if not legacy:
         lines.sort(key=lambda line: _FORCES_REPLACE not in line.remarks)
     lines = _shorten_paths(_collapse_descriptions(lines, has_values=bool(change.value_lines)))

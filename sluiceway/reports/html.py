@@ -304,8 +304,11 @@ def _field_item(line: FieldLine) -> Element:
 def _block(lines: Sequence[BlockLine]) -> Element:
     rows = []
     for line in lines:
-        difference = element("mark", line.difference) if line.difference else None
-        text = element("code", f"{line.sign} {line.start}", difference, line.end)
+        parts = (
+            element("mark", part) if index % 2 and part else part
+            for index, part in enumerate(line.parts)
+        )
+        text = element("code", f"{line.sign} ", *parts)
         rows.append(element("div", text, class_=_BLOCK_CLASSES.get(line.sign)))
     block = element("div", *rows, class_="block")
     if len(lines) <= _MAX_EXPANDED_LINES:

@@ -11,6 +11,7 @@ A row becomes a block of lines::
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import cycle
 from typing import Final
 
 from sluiceway.model.changes import Change
@@ -60,6 +61,7 @@ _OP_SIGNS: Final[dict[str, tuple[str, Style]]] = {
     "none": (">", "update"),
 }
 _SIGN_STYLES: Final = dict(_OP_SIGNS.values())
+_PART_STYLES: Final[tuple[Style, ...]] = ("plain", "marked")
 
 # The columns at which the parts of a block start.
 _STACK_COLUMN = max(len(heading) for heading, _ in _STATE_HEADINGS.values()) + 2
@@ -263,9 +265,7 @@ def _block_line(line: BlockLine, depth: int) -> Line:
     indent = len(line.text[1:]) - len(line.text[1:].lstrip()) + 1
     return make_line(
         Span(f"{line.sign} ", _SIGN_STYLES.get(line.sign, "plain")),
-        line.start,
-        Span(line.difference, "marked"),
-        line.end,
+        *map(Span, line.parts, cycle(_PART_STYLES)),
         depth=depth,
         hang=len(INDENT) * (depth + 1) + indent,
     )

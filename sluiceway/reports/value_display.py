@@ -5,7 +5,7 @@ from itertools import groupby, pairwise
 from typing import Final, NamedTuple
 
 from sluiceway.model.changes import ValueLine, ValueRemark
-from sluiceway.model.differences import count_common_words
+from sluiceway.model.differences import split_at_differences
 from sluiceway.model.paths import ancestors, is_within
 from sluiceway.model.text import make_visible
 from sluiceway.model.value_lines import HIDDEN, NOT_KNOWN, SECRET
@@ -29,14 +29,12 @@ class BlockLine(NamedTuple):
 
     sign: str
     """``+``, ``-``, a space, or ``…`` for a line that says what is left out."""
-    start: str
-    difference: str = ""
-    """The part that differs from the corresponding line of the other side."""
-    end: str = ""
+    parts: tuple[str, ...]
+    """Every second part differs from the corresponding line of the other side."""
 
     @property
     def text(self) -> str:
-        return f"{self.sign} {self.start}{self.difference}{self.end}"
+        return f"{self.sign} {''.join(self.parts)}"
 
 
 class ValueDisplay(NamedTuple):
@@ -63,12 +61,8 @@ def display_value(line: ValueLine, *, is_drift: bool = False) -> ValueDisplay:
     if has_placeholder or len(old) + len(new) <= _MAX_INLINE_LENGTH:
         return ValueDisplay(f"{make_visible(old)} → {make_visible(new)}")
 
-    removed, added = block = _mark_differences((f"- {old}", f"+ {new}"))
-    longest = max(len(removed.difference), len(added.difference))
-    if not 0 < longest <= _MAX_EXCERPT_LENGTH:
-        return ValueDisplay(block=block)
-    excerpt = f"{removed.difference or _NOTHING} → {added.difference or _NOTHING}"
-    return ValueDisplay(excerpt=excerpt, block=block)
+    block = _mark_differences((f"- {old}", f"+ {new}"))
+    return ValueDisplay(excerpt=_write_excerpt(*block), block=block)
 
 
 def select_lines(lines: Sequence[ValueLine], paths: Iterable[str]) -> list[bool]:
@@ -102,7 +96,7 @@ class PathSet:
 
 def _mark_differences(block: Sequence[str]) -> tuple[BlockLine, ...]:
     """Mark what differs where some removed lines are followed by as many added ones."""
-    lines = [BlockLine(text[0], make_visible(text)[2:]) for text in block]
+    lines = [BlockLine(text[0], (make_visible(text)[2:],)) for text in block]
     runs = [list(run) for _, run in groupby(lines, key=lambda line: line.sign)]
     for removed, added in pairwise(runs):
         if (removed[0].sign, added[0].sign) == ("-", "+") and len(removed) == len(added):
@@ -112,14 +106,22 @@ def _mark_differences(block: Sequence[str]) -> tuple[BlockLine, ...]:
 
 
 def _mark_pair(old: BlockLine, new: BlockLine) -> tuple[BlockLine, BlockLine]:
-    start, end = count_common_words(old.start, new.start)
-    has_common_part = old.start[:start].strip() or end
-    if not has_common_part or HIDDEN in old.start:
+    old_parts, new_parts = split_at_differences(old.parts[0], new.parts[0])
+    has_common_part = "".join(old_parts[::2]).strip()
+    if not has_common_part or HIDDEN in old.text:
         return old, new
+    return BlockLine(old.sign, tuple(old_parts)), BlockLine(new.sign, tuple(new_parts))
 
-    def split(line: BlockLine) -> BlockLine:
-        text = line.start
-        stop = len(text) - end
-        return BlockLine(line.sign, text[:start], text[start:stop], text[stop:])
 
-    return split(old), split(new)
+def _write_excerpt(removed: BlockLine, added: BlockLine) -> str:
+    """Return only the parts that differ, or nothing if one of them is long."""
+    pairs = list(zip(removed.parts[1::2], added.parts[1::2], strict=True))
+    if any(len(part) > _MAX_EXCERPT_LENGTH for pair in pairs for part in pair):
+        return ""
+    if len(pairs) > 1:
+        pairs = [(_drop_separator(old), _drop_separator(new)) for old, new in pairs]
+    return "; ".join(f"{old or _NOTHING} → {new or _NOTHING}" for old, new in pairs if old != new)
+
+
+def _drop_separator(part: str) -> str:
+    return part.lstrip(",; ")

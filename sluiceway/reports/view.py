@@ -17,12 +17,12 @@ from typing import NamedTuple
 
 from sluiceway.model.changes import Change, Holder, ShownValue
 from sluiceway.model.order import sort_by_code_unit, sorted_unique
-from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import AwaitedOutput, Row, count_changes
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_count, make_visible
 from sluiceway.reports.field_lines import (
+    VERSION_LABELS,
     FieldLine,
     Remark,
     change_lines,
@@ -52,10 +52,7 @@ _TAG_PATH = re.compile(r"(?:metadata\.)?\w*(?:tags|labels|annotations)", re.IGNO
 
 # Only an object's own labels are harmless. Changing one in a pod template restarts the pods, and
 # changing one in a selector selects other pods.
-_VERSION_LABELS = frozenset(
-    write_path(("metadata", "labels", label))
-    for label in ("helm.sh/chart", "chart", "app.kubernetes.io/version")
-)
+_VERSION_LABELS = frozenset(VERSION_LABELS)
 
 
 class RowView:

@@ -194,3 +194,20 @@ def test_the_json_has_new_keys_only_where_they_apply() -> None:
     assert (held["blockedBy"], held["destroys"], held["autoDeploy"]) == ("hold", True, False)
     assert "valueLines" not in json.dumps(held)
     assert waiting.keys().isdisjoint({"blockedBy", "destroys", "autoDeploy", "refreshed"})
+
+
+def test_each_of_a_few_differences_in_a_long_line_stands_out() -> None:
+    middle = "limitranges,namespaces,nodes,persistentvolumes"
+    row = with_values(update(FieldSides(("x",), f"--only=jobs,leases,{middle}", f"--only=jobs,{middle},roles")))
+    assert object_lines(row)[0] == "~ x  (leases → (none); (none) → roles)"
+    html = render_all(row)["html"]
+    assert f"--only=jobs<mark>,leases</mark>,{middle}<" in html
+    assert f"--only=jobs,{middle}<mark>,roles</mark><" in html
+
+
+def test_the_labels_of_chart_and_version_come_last() -> None:
+    label = FieldSides(("metadata", "labels", "chart"), "web-1", "web-2")
+    assert object_lines(with_values(update(label, FieldSides(("spec", "replicas"), 1, 2)))) == [
+        "~ spec.replicas: 1 → 2",
+        "~ metadata.labels.chart: web-1 → web-2",
+    ]
