@@ -6,6 +6,7 @@ from base64 import b64encode
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property
+from hashlib import sha256
 
 SHAPES = ("plain", "base64", "lines", "json", "unicode", "name", "number", "short")
 _LETTERS = "bcdfghjklmnpqrstvwxz"
@@ -44,7 +45,11 @@ class Canary:
 
     @cached_property
     def marks(self) -> tuple[str, ...]:
-        """What gives the canary away. A value that is a name may be seen as that name: only its base64 counts."""
+        """The strings that give the canary away. A checksum does too, because it confirms a guess."""
+        return (*self._list_spellings(), sha256(self.text.encode()).hexdigest()[:16])
+
+    def _list_spellings(self) -> tuple[str, ...]:
+        # A value that is an object's name may be seen as that name, so only its base64 counts.
         token = self.token
         if self.shape == "short":
             return (token, b64encode(token.encode()).decode().rstrip("="))
@@ -83,6 +88,10 @@ class Flock:
     def texts(self, place: str, side: int, shapes: Iterable[str] = SHAPES) -> dict[str, str]:
         """Return the values of all shapes at a place, by shape."""
         return {shape: self.text(place, shape, side) for shape in shapes}
+
+    def list_at(self, place: str) -> set[Canary]:
+        """Return the canaries whose place starts with ``place``."""
+        return {canary for canary in self._made.values() if canary.place.startswith(place)}
 
     def found_in(self, text: str) -> set[Canary]:
         """Return the canaries that a text gives away."""

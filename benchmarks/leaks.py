@@ -1,12 +1,13 @@
-"""Whether a value, or a command to GitHub Actions, gets out on any surface: canaries everywhere, then look everywhere.
+"""Puts canaries into every kind of value, and searches every output for them and for commands to GitHub Actions.
 
-    python benchmarks/leaks.py [--minor 1.37] [--tool kubectl] [--all]
+    python benchmarks/leaks.py [--minor 1.37] [--tool kubectl] [--only values] [--all]
 
-It makes its own cluster. ``--all`` takes every format with each of ``--verbose``, ``--quiet`` and neither, in a GitHub
-job and out of one; without it each format is taken in both, the other flag in turn. It prints a table: of how many
-canaries how many were found on a surface, in how many texts of it. Some surfaces hold values by design
-(docs/secrets.md): those are counted apart. The rows of Helm are left out where its diff plugin
-is not found. The exit code is 1 when something was found; what, and where, goes to stderr.
+The part ``values`` covers all four tools, with and without ``--values``. The other parts cover what kubectl and Helm
+quote when they fail. It starts its own cluster. ``--all`` runs every format with each of ``--verbose``, ``--quiet`` and
+neither; without it these take turns. Helm is left out if its diff plugin is missing.
+
+The table says how many canaries were found on each surface, in how many texts. Values that a surface shows by design
+(docs/secrets.md) are counted apart. Each finding goes to stderr, and makes the exit code 1.
 """
 
 import argparse
@@ -21,18 +22,24 @@ import sys
 import tempfile
 import threading
 import time
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from collections import defaultdict
+from collections.abc import Callable, Sequence
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from canaries import COMMANDS, Canary, hostile_lines, obeyed
 from leak_scenes import Helm, Kubectl, policies
+from leak_table import Table
+from value_scenes import HelmScene, KubectlScene, OpenTofuScene, PulumiScene
+from value_search import FORMATS, search_values
 
 from recorder import tools
 from recorder.clusters.local import LocalCluster
 from tests.live import helm_repo
 from tests.live.helm_repo import HelmRepo
+from tests.live.opentofu.repo import NoCluster, TofuRepo
+from tests.live.pulumi.repo import PulumiRepo
 from tests.live.repo import Repo, documents
 from tests.live.server import Server
 from tests.recorded import CLIENTS, HELMS
@@ -43,79 +50,13 @@ LIMIT = 180
 IN_PRIVATE = 2
 """How many names lead from the base to what is in a private directory."""
 
-FORMATS = ("text", "json", "markdown", "html", "junit")
+VALUE_SCENES = {scene.tool: scene for scene in (KubectlScene, HelmScene, OpenTofuScene, PulumiScene)}
+FAILURE_SCENES = {scene.tool: scene for scene in (Kubectl, Helm)}
+TOOLS = tuple(VALUE_SCENES)
+PARTS = ("values", "bugs", "core", "commands", "everything")
+
 FLAGS = ((), ("--verbose",), ("--quiet",))
 GITHUB = {False: {}, True: {"GITHUB_ACTIONS": "true"}}
-
-
-@dataclass
-class Surface:
-    """What was looked through, and what was found there."""
-
-    texts: int = 0
-    size: int = 0
-    canaries: int = 0
-    found: set[Canary] = field(default_factory=set)
-    by_design: set[Canary] = field(default_factory=set)
-    commands: int = 0
-
-    def told(self) -> str:
-        """Return the figures in words."""
-        many = f" of {self.canaries}" if self.canaries else ""
-        design = f"; by design {len(self.by_design)}" if self.by_design else ""
-        return f"found {len(self.found) + self.commands}{many} in {self.texts}{design}"
-
-
-class Table:
-    """All surfaces, in the order they were met."""
-
-    def __init__(self) -> None:
-        self.surfaces: dict[str, Surface] = {}
-
-    def look(self, name: str, text: str, scene: Kubectl, *, design: str = "") -> None:
-        """Look for canaries; ``design`` is ``values`` where those outside Secrets may be, ``all`` where all may."""
-        surface = self.surfaces.setdefault(name, Surface())
-        surface.texts += 1
-        surface.size += len(text)
-        surface.canaries = max(surface.canaries, len(scene.flock))
-        for canary in scene.flock.found_in(text):
-            fine = design == "all" or (design == "values" and scene.rule(canary) == "not in reports")
-            (surface.by_design if fine else surface.found).add(canary)
-            if not fine:
-                _tell(name, canary, text)
-
-    def count(self, name: str, lines: Sequence[str], tried: int = 0) -> None:
-        """Count what must not be there: commands that are not ours, of ``tried`` texts that could be one."""
-        surface = self.surfaces.setdefault(name, Surface())
-        surface.texts += 1
-        surface.canaries = max(surface.canaries, tried)
-        surface.commands += len(lines)
-        for line in lines[:5]:
-            print(f"FOUND {name}: {line[:200]!r}", file=sys.stderr)
-
-    def rows(self) -> Iterator[str]:
-        """Return the table as Markdown: a row for each surface, a column for each tool."""
-        kinds = list(dict.fromkeys(name.partition(": ")[2] for name in self.surfaces))
-        of_tools = list(dict.fromkeys(name.partition(": ")[0] for name in self.surfaces))
-        yield f"| surface | {' | '.join(of_tools)} |"
-        yield "| --- |" + " --- |" * len(of_tools)
-        for kind in kinds:
-            cells = (self.surfaces.get(f"{tool}: {kind}") for tool in of_tools)
-            yield f"| {kind} | {' | '.join(cell.told() if cell else '' for cell in cells)} |"
-
-    @property
-    def leaks(self) -> int:
-        """How much was found where it must not be."""
-        return sum(len(surface.found) + surface.commands for surface in self.surfaces.values())
-
-
-def _tell(name: str, canary: Canary, text: str) -> None:
-    line = next((line for line in text.splitlines() if canary.is_in(line)), "")
-    at = min((line.find(mark) for mark in canary.marks if mark in line), default=0)
-    print(
-        f"FOUND {name}: {canary.place}, {canary.shape}, {canary.side}: {line[max(0, at - 90) : at + 60]!r}",
-        file=sys.stderr,
-    )
 
 
 class Watch(threading.Thread):
@@ -136,9 +77,8 @@ class Watch(threading.Thread):
             with suppress(OSError):  # a directory that goes while it is looked through
                 for path in self._repo.left():
                     self._look_at(path)
-            for process in Path("/proc").iterdir():
-                if process.name.isdigit():
-                    self._look_into(process)
+            for process in _list_descendants():
+                self._look_into(process)
 
     def end(self) -> None:
         """Stop looking."""
@@ -169,12 +109,36 @@ class Watch(threading.Thread):
             return
 
 
+def _list_descendants() -> list[Path]:
+    """Return the directory in ``/proc`` of each process that this one has started, directly or not."""
+    children = defaultdict(list)
+    for process in Path("/proc").glob("[0-9]*"):
+        with suppress(OSError):  # it has ended
+            parent = (process / "stat").read_bytes().rpartition(b")")[2].split()[1]
+            children[parent.decode()].append(process)
+
+    descendants = children.pop(str(os.getpid()), [])
+    for process in descendants:
+        descendants += children.pop(process.name, [])
+    return descendants
+
+
 @dataclass
 class Search:
     """One scene, and the table that it fills."""
 
     scene: Kubectl
     table: Table
+    kept: dict[str, str] = field(default_factory=dict)
+    """The mode of each file that was seen in a private directory."""
+
+    def look(self, name: str, text: str, *, design: str = "") -> None:
+        """Search a text. ``design`` is ``values`` if those outside Secrets may be in it, and ``all`` if all may."""
+
+        def is_allowed(canary: Canary) -> bool:
+            return design == "all" or (design == "values" and self.scene.rule(canary) == "not in reports")
+
+        self.table.look(name, text, self.scene.flock, is_allowed)
 
     def run(self, *arguments: str, surface: str, design: str = "", github: bool = False) -> tuple[str, str, int]:
         """Run a command of the product, and look at all that it leaves."""
@@ -190,12 +154,12 @@ class Search:
         finally:
             watch.end()
         if written := summary.read_text():
-            self.table.look(f"{tool}: a GitHub job's summary", written, self.scene)
-        self.table.look(f"{tool}: `{surface}`, stdout", out, self.scene, design=design)
-        self.table.look(f"{tool}: `{surface}`, the job log", err, self.scene, design="values")
+            self.look(f"{tool}: a GitHub job's summary", written)
+        self.look(f"{tool}: `{surface}`, stdout", out, design=design)
+        self.look(f"{tool}: `{surface}`, the job log", err, design="values")
         self._look_at(watch)
         left = [str(path) for path in repo.left()]
-        self.table.look(f"{tool}: temporary directory, after", "\n".join(left), self.scene)
+        self.look(f"{tool}: temporary directory, after", "\n".join(left))
         if left or watch.open:
             print(f"LEFT {left} OPEN {sorted(watch.open)}", file=sys.stderr)
         if "Traceback" in err or "internal error" in (out + err).lower():
@@ -204,13 +168,11 @@ class Search:
 
     def _look_at(self, watch: Watch) -> None:
         tool = self.scene.tool
-        self.table.look(f"{tool}: arguments of every process, while it runs", "\n".join(watch.arguments), self.scene)
+        self.look(f"{tool}: arguments of every process, while it runs", "\n".join(watch.arguments))
         environments = "\n".join(watch.environments)
-        self.table.look(f"{tool}: environment of the tools (`envFile`)", environments, self.scene, design="all")
+        self.look(f"{tool}: environment of the tools (`envFile`)", environments, design="all")
         self.table.count(f"{tool}: temporary directory, others may enter or it is not ours", sorted(watch.open))
-        self.kept = {**getattr(self, "kept", {}), **watch.files}
-
-    kept: dict[str, str] = field(default_factory=dict)
+        self.kept |= watch.files
 
     def begin(self) -> None:
         """Put out what is good, for the first time."""
@@ -259,7 +221,7 @@ class Search:
         text = "\n".join(
             path.read_bytes().decode(errors="replace") for path in self.scene.repo.home.rglob("*") if path.is_file()
         )
-        self.table.look(f"{self.scene.tool}: caches in the home directory, after", text, self.scene)
+        self.look(f"{self.scene.tool}: caches in the home directory, after", text)
 
     def bugs(self) -> None:
         """Let each place in the adapter fail with every canary in the text of its exception."""
@@ -280,7 +242,7 @@ class Search:
         if "RuntimeError" not in err + out or process.returncode != 1:
             print(f"NO BUG {command} {place}: {process.returncode} {err[-500:]}", file=sys.stderr)
         surface = f"{self.scene.tool}: a bug in our code, its traceback with `--verbose`"
-        self.table.look(surface, out + err, self.scene)
+        self.look(surface, out + err)
 
     def commands(self) -> None:
         """Let the tool print every workflow command there is, and name objects so."""
@@ -382,83 +344,81 @@ def core(search: Search) -> None:
     name = f"{scene.tool}: core file of a crash, where the shell allows one"
     search.table.count(name, [])
     for file in (path for path in repo.root.rglob("core*") if path.is_file()):
-        search.table.look(name, file.read_bytes().decode(errors="replace"), scene)
+        search.look(name, file.read_bytes().decode(errors="replace"))
         file.unlink()
     left = "\n".join(path.read_text(errors="replace") for path in repo.left() if path.is_file())
-    search.table.look(f"{scene.tool}: private directory after a SIGABRT or SIGKILL", left, scene, design="all")
+    search.look(f"{scene.tool}: private directory after a SIGABRT or SIGKILL", left, design="all")
     with repo.start("preview", "app", "--format=json") as process:
         process.communicate(timeout=LIMIT)
     search.table.count(f"{scene.tool}: private directory after the next run", list(map(str, repo.left())))
-
-
-@contextmanager
-def scenes(minor: str, wanted: str) -> Iterator[list[Kubectl]]:
-    """Give the repos, on a cluster of their own."""
-    with LocalCluster(minor, nodes=1) as cluster, tempfile.TemporaryDirectory() as scratch:
-        room = Path(scratch)
-        made: list[Kubectl] = []
-        if wanted in ("", "kubectl"):
-            repo = Repo(*_machine(cluster, room, "kubectl"))
-            _begin(repo)
-            made.append(Kubectl(repo))
-        missing = helm_repo.missing()
-        if wanted in ("", "helm") and not missing:
-            plugin = tools.need(tools.PLUGIN, tools.PLUGIN_WANTED).path.parent
-            helm = tools.need("helm", HELMS[minor]).path
-            shop = HelmRepo(*_machine(cluster, room, "helm"), helm=helm, plugins=plugin)
-            _begin(shop)
-            made.append(Helm(shop))
-        elif wanted in ("", "helm"):
-            print(f"The rows of Helm are left out: {missing}")
-        yield made
-
-
-def _machine(cluster: LocalCluster, room: Path, name: str) -> tuple[LocalCluster, Server, Path, Path, str, Path]:
-    (room / name / "home").mkdir(parents=True)
-    kubectl = tools.need("kubectl", CLIENTS[cluster.minor]).path
-    namespace = f"leaks-{name}-{secrets.token_hex(2)}"
-    return cluster, Server(cluster), kubectl, room / name / "repo", namespace, room / name / "home"
-
-
-def _begin(repo: Repo) -> None:
-    repo.server.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": repo.namespace}})
-    repo.by_hand("apply", "--server-side", "-f-", content=documents(*policies()))
-    time.sleep(2)  # until the API server keeps to the policies
 
 
 def main() -> int:
     """Search, and print the table."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--minor", choices=CLIENTS, default="1.37")
-    parser.add_argument("--tool", choices=("kubectl", "helm"), default="")
+    parser.add_argument("--tool", choices=TOOLS, nargs="+", default=TOOLS)
+    parser.add_argument("--only", choices=PARTS, nargs="+", default=PARTS)
     parser.add_argument("--all", action="store_true")
-    parser.add_argument("--only", choices=("bugs", "core", "commands", "everything"), default="")
-    asked = parser.parse_args()
+    options = parser.parse_args()
+
     table = Table()
-    signal.signal(signal.SIGTERM, _cut_short)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     try:
-        with scenes(asked.minor, asked.tool) as made:
-            for scene in made:
-                _search(Search(scene, table), asked)
-    finally:  # cut short, it prints what it has come to
+        with ExitStack() as resources:
+            scratch = Path(resources.enter_context(tempfile.TemporaryDirectory()))
+            cluster = None
+            if set(options.tool) & set(FAILURE_SCENES):
+                cluster = resources.enter_context(LocalCluster(options.minor, nodes=1))
+            for tool in options.tool:
+                _search_tool(tool, cluster, scratch / tool, table, options)
+    finally:  # an interrupted run prints what it has
         print("\n".join(table.rows()))
-    return int(table.leaks > 0)
+    return int(table.findings > 0)
 
 
-def _cut_short(_number: int, _frame: object) -> None:
-    sys.exit(1)
+def _search_tool(
+    tool: str, cluster: LocalCluster | None, scratch: Path, table: Table, options: argparse.Namespace
+) -> None:
+    if tool == "helm" and (missing := helm_repo.missing()):
+        print(f"The rows of Helm are left out: {missing}")
+        return
+    if "values" in options.only:
+        search_values(VALUE_SCENES[tool](_make_repo(tool, cluster, scratch / "values")), table)
+    if tool in FAILURE_SCENES and set(options.only) != {"values"}:
+        repo = _make_repo(tool, cluster, scratch / "failures")
+        repo.by_hand("apply", "--server-side", "-f-", content=documents(*policies()))
+        time.sleep(2)  # until the API server enforces the policies
+        _search_failures(Search(FAILURE_SCENES[tool](repo), table), options)
 
 
-def _search(search: Search, asked: argparse.Namespace) -> None:
+def _make_repo(tool: str, cluster: LocalCluster | None, scratch: Path) -> Repo:
+    root, home = scratch / "repo", scratch / "home"
+    home.mkdir(parents=True)
+    if cluster is None or tool not in FAILURE_SCENES:
+        repo_type = TofuRepo if tool == "opentofu" else PulumiRepo
+        return repo_type(NoCluster(), None, Path(), root, "", home)
+
+    server = Server(cluster)
+    namespace = f"leaks-{tool}-{secrets.token_hex(2)}"
+    server.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
+    machine = (cluster, server, tools.need("kubectl", CLIENTS[cluster.minor]).path, root, namespace, home)
+    if tool == "kubectl":
+        return Repo(*machine)
+    helm = tools.need("helm", HELMS[cluster.minor]).path
+    return HelmRepo(*machine, helm=helm, plugins=helm_repo.plugin_directory())
+
+
+def _search_failures(search: Search, options: argparse.Namespace) -> None:
     parts: dict[str, Callable[[], None]] = {
         "bugs": search.bugs,
         "core": lambda: core(search),
         "commands": search.commands,
-        "everything": lambda: search.everything(thorough=asked.all),
+        "everything": lambda: search.everything(thorough=options.all),
     }
     search.begin()
     for name, part in parts.items():
-        if asked.only in ("", name):
+        if name in options.only:
             part()
     search.home()
     print(f"{search.scene.tool}, in a private directory while it runs: {search.kept}", file=sys.stderr)

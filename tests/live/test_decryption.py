@@ -42,10 +42,11 @@ class Sops:
         self.recipient = subprocess.check_output([keygen, "-y"], input=key, text=True, timeout=60).strip()
         self.environment = {"PATH": str(self.program.parent), "HOME": str(root), "SOPS_AGE_KEY": key}
 
-    def encrypt(self, name: str, text: str) -> Path:
+    def encrypt(self, name: str, text: str, *flags: str) -> Path:
         path = self.root / name
         path.write_text(text)
-        subprocess.run([self.program, "encrypt", "--in-place", f"--age={self.recipient}", path], check=True, timeout=60)
+        argv = [self.program, "encrypt", "--in-place", f"--age={self.recipient}", *flags, path]
+        subprocess.run(argv, check=True, timeout=60)
         return path
 
     def decrypt(self, path: Path) -> str:
