@@ -19,6 +19,7 @@ from sets import deployments
 from timing import compare
 
 ALLOWED = 0.25
+STATES = (("in sync", "1"), ("changed", "2"))
 
 
 def main() -> None:
@@ -40,7 +41,8 @@ def main() -> None:
         )
         for objects in asked.objects:
             made.put_out(objects)
-            for state, tag in (("in sync", "1"), ("changed", "2")):
+            # A stack that is in sync has no values to show.
+            for state, tag in STATES[-1:] if asked.values else STATES:
                 made.write(deployments(objects, tag))
                 ours, bare = made.preview(environment=environment), made.diff(environment=environment)
                 if asked.against:

@@ -6,13 +6,14 @@ import re
 import socket
 import subprocess
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from recorder import pins, tools
 from recorder.record import volatile
-from recorder.replay import ReplayCache, ReplayResult
+from recorder.replay import ReplayCache, ReplayResult, replay
 from recorder.rules.loading import load_rules
 from recorder.scenarios.model import Scenario
 from recorder.stack_snapshot import MARKER
@@ -174,6 +175,18 @@ def test_no_canary_reaches_a_row_a_report_or_a_result(played) -> None:
         if scenario.values:
             for name, text in surfaces([without_values(row) for row in replayed.rows]):
                 assert not CANARY.search(text), (replayed.recording.path, name)
+
+
+@pytest.mark.slow
+def test_values_change_neither_a_hash_nor_a_command(replays: ReplayCache, tool: str) -> None:
+    """A replay fails if it runs other commands than its recording has."""
+    last_versions = {file: version for file, version in PLAYED if file.parent.name == tool}
+    for file, version in last_versions.items():
+        scenario = replays.get_scenario(file)
+        if scenario.values:
+            with_values = replays.get_replay(file, version)
+            without = replay(replace(scenario, values=False), with_values.recording)
+            assert [row.hash for row in with_values.rows] == [row.hash for row in without.rows], file
 
 
 def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:
