@@ -21,7 +21,7 @@ from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.globs import GuessedGlob
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
-from sluiceway.repo_files import real_path
+from sluiceway.repo_files import is_inside, real_path
 
 # ruff: noqa: PTH112, PTH113 - Path's own methods raise for some strings that are no paths
 
@@ -127,10 +127,12 @@ def list_inputs(stack: Stack, root: Path) -> tuple[str, ...]:
     paths += [*files.sources, *files.list_data_files(), *list_named_files(files)]
 
     globs: set[str] = set()
+    # No commit changes a file outside the checkout, such as the shell that a hook starts.
+    checkout = find_checkout_top(root) or root
     for path in set(paths):
         if not is_known(path):
             globs.add(_guess_glob(path, root, is_directory=path in files.sources))
-        elif not path.is_relative_to(files.directory):
+        elif is_inside(path, checkout) and not path.is_relative_to(files.directory):
             suffix = "/**" if os.path.isdir(path) or path in files.sources else ""
             globs.add(f"{to_repo_path(path, root)}{suffix}".removeprefix("./"))
 
