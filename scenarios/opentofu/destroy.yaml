@@ -1,6 +1,6 @@
 description: >-
   Stacks with destroy: true. One is destroyed, with a provisioner. The others are protected by prevent_destroy, were
-  deleted by hand, share their state with a living stack, or lack their code or another stack's output.
+  deleted by hand, share their state or its objects with a living stack, or lack their code or another stack's output.
 example: opentofu-shelf
 repository: octo-org/shop
 showInternals: true
@@ -10,6 +10,7 @@ stacks:
   - {path: by-hand, tool: <tool>, options: {localState: true}, destroy: true}
   - {path: reader, tool: <tool>, options: {localState: true}, destroy: true, set: {db: {stack: shop, output: db}}}
   - {path: no-code, tool: <tool>, destroy: true}
+  - {path: copied, tool: <tool>, options: {localState: true}, destroy: true}
   - {path: renamed, name: old, tool: <tool>, options: {localState: true}, destroy: true}
   - {path: renamed, name: new, tool: <tool>, options: {localState: true}}
 steps:
@@ -52,3 +53,8 @@ steps:
   - {deploy: recorded, stack: shop}
   - {preview: recorded, name: after, stack: shop}
   - {preview: recorded, name: without-output, stack: reader}
+  - {write: copied/main.tf, text: 'resource "terraform_data" "db" {}'}
+  - outside: [<tool>, -chdir=copied, init]
+  - outside: [<tool>, -chdir=copied, apply, -auto-approve]
+  - outside: [<tool>, -chdir=renamed, state, push, ../copied/terraform.tfstate]
+  - {preview: recorded, name: copied, stack: copied}

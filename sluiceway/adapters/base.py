@@ -347,7 +347,10 @@ class ListsObjects(Protocol):
     """An adapter whose objects can move to or from another tool's stack without being deleted."""
 
     def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
-        """Return the addresses of all objects in the stack's code, deployed or not."""
+        """Return the addresses of all objects in the stack's code, deployed or not.
+
+        If an address means something only within one state, return other identities instead.
+        """
 
 
 @runtime_checkable

@@ -1,11 +1,11 @@
 format: 2
 scenario: destroy
-description: 'Stacks with destroy: true. One is destroyed, with a provisioner. The others are protected by prevent_destroy, were deleted by hand, share their state with a living stack, or lack their code or another stack''s output.'
+description: 'Stacks with destroy: true. One is destroyed, with a provisioner. The others are protected by prevent_destroy, were deleted by hand, share their state or its objects with a living stack, or lack their code or another stack''s output.'
 repository: octo-org/shop
 cluster: none
 versions: {terraform: v1.14.9}
-digest: sha256:721decf68e8edf1396db08c8e32bf742ec28e97fedcaa128e0c43196c2dc00b8
-scenario_digest: sha256:08449ba3500675ca554d1888a83a738a
+digest: sha256:9b6c96cbe98974394a1a03f7d42a0a4baa23809c592632ddfc2d0e5d121fb8ed
+scenario_digest: sha256:f54a305b4a612872ae27bb3150199027
 steps:
 - preview: prevented
   files:
@@ -79,6 +79,11 @@ steps:
       - path: no-code
         tool: terraform
         destroy: true
+      - path: copied
+        tool: terraform
+        options:
+          localState: true
+        destroy: true
       - path: renamed
         name: old
         tool: terraform
@@ -109,14 +114,55 @@ steps:
       - terraform.io/builtin/terraform is built in to Terraform
 
       Terraform has been successfully initialized!
+  - run: terraform state pull
+    in: <root>/kept
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |+
+      {
+        "version": 4,
+        "terraform_version": "1.14.9",
+        "serial": 1,
+        "lineage": "<id-1>",
+        "outputs": {},
+        "resources": [
+          {
+            "mode": "managed",
+            "type": "terraform_data",
+            "name": "db",
+            "provider": "provider[\"terraform.io/builtin/terraform\"]",
+            "instances": [
+              {
+                "schema_version": 0,
+                "attributes": {
+                  "id": "<id-2>",
+                  "input": null,
+                  "output": null,
+                  "triggers_replace": null
+                },
+                "sensitive_attributes": [],
+                "identity_schema_version": 0
+              }
+            ]
+          }
+        ],
+        "check_results": null
+      }
+
+  - run: terraform init -input=false -no-color
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: terraform state pull
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
   - run: terraform plan -input=false -no-color -json -destroy -lock=false -out=<plan-refreshed>
     in: <root>/kept
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     exit: 1
     stdout: |
       {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
-      {"@level":"info","@message":"terraform_data.db: Refreshing state... [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_start"}
-      {"@level":"info","@message":"terraform_data.db: Refresh complete [id=<id-1>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-1>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.db: Refreshing state... [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.db: Refresh complete [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_complete"}
       {"@level":"info","@message":"terraform_data.db: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"action":"delete"},"type":"planned_change"}
       {"@level":"info","@message":"Plan: 0 to add, 0 to change, 1 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":1,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
       {"@level":"error","@message":"Error: Instance cannot be destroyed","@module":"terraform.ui","@timestamp":"<time>","diagnostic":{"severity":"error","summary":"Instance cannot be destroyed","detail":"Resource terraform_data.db has lifecycle.prevent_destroy set, but the plan calls for this resource to be destroyed. To avoid this error and continue with the plan, either disable lifecycle.prevent_destroy or reduce the scope of the plan using the -target option.","range":{"filename":"main.tf","start":{"line":1,"column":1,"byte":0},"end":{"line":1,"column":31,"byte":30}},"snippet":{"context":null,"code":"resource \"terraform_data\" \"db\" {","start_line":1,"highlight_start_offset":0,"highlight_end_offset":30,"values":[]}},"type":"diagnostic"}
@@ -189,6 +235,80 @@ steps:
         terraform providers lock -platform=linux_amd64
       (where linux_amd64 is the platform to generate)
       Terraform has been successfully initialized!
+  - run: terraform state pull
+    in: <root>/by-hand
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |+
+      {
+        "version": 4,
+        "terraform_version": "1.14.9",
+        "serial": 1,
+        "lineage": "<id-3>",
+        "outputs": {},
+        "resources": [
+          {
+            "mode": "managed",
+            "type": "shelf_item",
+            "name": "gone",
+            "provider": "provider[\"example.test/acme/shelf\"]",
+            "instances": [
+              {
+                "schema_version": 0,
+                "attributes": {
+                  "access": {
+                    "token": "CANARY-TOKEN-1",
+                    "url": "shelf://gone"
+                  },
+                  "any": null,
+                  "id": "item-gone",
+                  "labels": null,
+                  "name": "gone",
+                  "password": null,
+                  "region": null,
+                  "revision": 1,
+                  "rule": [],
+                  "secret_wo": null,
+                  "secret_wo_version": null,
+                  "size": null,
+                  "step": [],
+                  "tags": null,
+                  "tags_all": null,
+                  "wait": null,
+                  "zone": null
+                },
+                "sensitive_attributes": [
+                  [
+                    {
+                      "type": "get_attr",
+                      "value": "access"
+                    },
+                    {
+                      "type": "get_attr",
+                      "value": "token"
+                    }
+                  ],
+                  [
+                    {
+                      "type": "get_attr",
+                      "value": "password"
+                    }
+                  ]
+                ],
+                "identity_schema_version": 0
+              }
+            ]
+          }
+        ],
+        "check_results": null
+      }
+
+  - run: terraform init -input=false -no-color
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: terraform state pull
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
   - run: terraform plan -input=false -no-color -json -destroy -lock-timeout=60s -out=<plan-refreshed>
     in: <root>/by-hand
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -232,36 +352,15 @@ steps:
         terraform providers lock -platform=linux_amd64
       (where linux_amd64 is the platform to generate)
       Terraform has been successfully initialized!
-  - run: terraform plan -input=false -no-color -json -destroy -lock-timeout=60s -out=<plan-refreshed>
-    in: <root>/shop
-    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |
-      {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
-      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
-      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
-      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
-      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
-      {"@level":"info","@message":"terraform_data.backup: Refreshing state... [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_start"}
-      {"@level":"info","@message":"terraform_data.backup: Refresh complete [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_complete"}
-      {"@level":"info","@message":"shelf_item.app: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"delete"},"type":"planned_change"}
-      {"@level":"info","@message":"shelf_item.db: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"delete"},"type":"planned_change"}
-      {"@level":"info","@message":"terraform_data.backup: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"action":"delete"},"type":"planned_change"}
-      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 3 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":3,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
-      {"@level":"info","@message":"Outputs: 1","@module":"terraform.ui","@timestamp":"<time>","outputs":{"db":{"sensitive":false,"action":"delete"}},"type":"outputs"}
-  - run: terraform show -json <plan-refreshed>
-    in: <root>/shop
-    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |
-      {"format_version":"1.2","terraform_version":"1.14.9","planned_values":{"root_module":{}},"resource_changes":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","change":{"actions":["delete"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"after":null,"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"after_sensitive":false}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","change":{"actions":["delete"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after":null,"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":false}},{"address":"terraform_data.backup","mode":"managed","type":"terraform_data","name":"backup","provider_name":"terraform.io/builtin/terraform","change":{"actions":["delete"],"before":{"id":"<id-2>","input":null,"output":null,"triggers_replace":null},"after":null,"after_unknown":{},"before_sensitive":{},"after_sensitive":false}}],"output_changes":{"db":{"actions":["delete"],"before":"item-db","after":null,"after_unknown":false,"before_sensitive":false,"after_sensitive":false}},"prior_state":{"format_version":"1.0","terraform_version":"1.14.9","values":{"outputs":{"db":{"sensitive":false,"value":"item-db","type":"string"}},"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"depends_on":["shelf_item.db"]},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}},{"address":"terraform_data.backup","mode":"managed","type":"terraform_data","name":"backup","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-2>","input":null,"output":null,"triggers_replace":null},"sensitive_values":{}}]}}},"configuration":{"provider_config":{"shelf":{"name":"shelf","full_name":"example.test/acme/shelf"},"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"outputs":{"db":{"expression":{"references":["shelf_item.db.id","shelf_item.db"]}}},"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_config_key":"shelf","expressions":{"name":{"constant_value":"app"},"tags":{"references":["shelf_item.db.id","shelf_item.db"]}},"schema_version":0},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_config_key":"shelf","expressions":{"name":{"constant_value":"db"},"password":{"constant_value":"CANARY-credentials-password"},"size":{"constant_value":10},"zone":{"constant_value":"north"}},"schema_version":0},{"address":"terraform_data.backup","mode":"managed","type":"terraform_data","name":"backup","provider_config_key":"terraform","provisioners":[{"type":"local-exec","expressions":{"command":{"constant_value":"true"}}}],"schema_version":0}]}},"relevant_attributes":[{"resource":"shelf_item.db","attribute":["id"]}],"timestamp":"<time>","applyable":true,"complete":true,"errored":false}
   - run: terraform state pull
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |+
+    stdout: &state |+
       {
         "version": 4,
         "terraform_version": "1.14.9",
         "serial": 1,
-        "lineage": "<id-3>",
+        "lineage": "<id-4>",
         "outputs": {
           "db": {
             "value": "item-db",
@@ -391,7 +490,7 @@ steps:
               {
                 "schema_version": 0,
                 "attributes": {
-                  "id": "<id-2>",
+                  "id": "<id-5>",
                   "input": null,
                   "output": null,
                   "triggers_replace": null
@@ -405,7 +504,39 @@ steps:
         "check_results": null
       }
 
-  - run: terraform init -input=false -no-color -var-file=<set>
+  - run: terraform init -input=false -no-color
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: terraform state pull
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+  - run: terraform plan -input=false -no-color -json -destroy -lock-timeout=60s -out=<plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.14.9","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.14.9","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"shelf_item.app: Refreshing state... [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.app: Refresh complete [id=item-app]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"id_key":"id","id_value":"item-app"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.db: Refreshing state... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_start"}
+      {"@level":"info","@message":"shelf_item.db: Refresh complete [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"id_key":"id","id_value":"item-db"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.backup: Refreshing state... [id=<id-5>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"id_key":"id","id_value":"<id-5>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.backup: Refresh complete [id=<id-5>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"id_key":"id","id_value":"<id-5>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"shelf_item.app: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"delete"},"type":"planned_change"}
+      {"@level":"info","@message":"shelf_item.db: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"delete"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.backup: Plan to delete","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"action":"delete"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 3 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":3,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 1","@module":"terraform.ui","@timestamp":"<time>","outputs":{"db":{"sensitive":false,"action":"delete"}},"type":"outputs"}
+  - run: terraform show -json <plan-refreshed>
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.14.9","planned_values":{"root_module":{}},"resource_changes":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","change":{"actions":["delete"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"after":null,"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"after_sensitive":false}},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","change":{"actions":["delete"],"before":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"after":null,"after_unknown":{},"before_sensitive":{"access":{"token":true},"password":true,"rule":[],"step":[]},"after_sensitive":false}},{"address":"terraform_data.backup","mode":"managed","type":"terraform_data","name":"backup","provider_name":"terraform.io/builtin/terraform","change":{"actions":["delete"],"before":{"id":"<id-5>","input":null,"output":null,"triggers_replace":null},"after":null,"after_unknown":{},"before_sensitive":{},"after_sensitive":false}}],"output_changes":{"db":{"actions":["delete"],"before":"item-db","after":null,"after_unknown":false,"before_sensitive":false,"after_sensitive":false}},"prior_state":{"format_version":"1.0","terraform_version":"1.14.9","values":{"outputs":{"db":{"sensitive":false,"value":"item-db","type":"string"}},"root_module":{"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://app"},"any":null,"id":"item-app","labels":null,"name":"app","password":null,"region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":null,"step":[],"tags":{"banner":"CANARY-app-banner","db":"item-db"},"tags_all":{"banner":"CANARY-app-banner","db":"item-db"},"wait":null,"zone":null},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[],"tags":{},"tags_all":{}},"depends_on":["shelf_item.db"]},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_name":"example.test/acme/shelf","schema_version":0,"values":{"access":{"token":"CANARY-TOKEN-1","url":"shelf://db"},"any":null,"id":"item-db","labels":null,"name":"db","password":"CANARY-credentials-password","region":null,"revision":1,"rule":[],"secret_wo":null,"secret_wo_version":null,"size":10,"step":[],"tags":null,"tags_all":null,"wait":null,"zone":"north"},"sensitive_values":{"access":{"token":true},"password":true,"rule":[],"step":[]}},{"address":"terraform_data.backup","mode":"managed","type":"terraform_data","name":"backup","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-5>","input":null,"output":null,"triggers_replace":null},"sensitive_values":{}}]}}},"configuration":{"provider_config":{"shelf":{"name":"shelf","full_name":"example.test/acme/shelf"},"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"outputs":{"db":{"expression":{"references":["shelf_item.db.id","shelf_item.db"]}}},"resources":[{"address":"shelf_item.app","mode":"managed","type":"shelf_item","name":"app","provider_config_key":"shelf","expressions":{"name":{"constant_value":"app"},"tags":{"references":["shelf_item.db.id","shelf_item.db"]}},"schema_version":0},{"address":"shelf_item.db","mode":"managed","type":"shelf_item","name":"db","provider_config_key":"shelf","expressions":{"name":{"constant_value":"db"},"password":{"constant_value":"CANARY-credentials-password"},"size":{"constant_value":10},"zone":{"constant_value":"north"}},"schema_version":0},{"address":"terraform_data.backup","mode":"managed","type":"terraform_data","name":"backup","provider_config_key":"terraform","provisioners":[{"type":"local-exec","expressions":{"command":{"constant_value":"true"}}}],"schema_version":0}]}},"relevant_attributes":[{"resource":"shelf_item.db","attribute":["id"]}],"timestamp":"<time>","applyable":true,"complete":true,"errored":false}
+  - run: terraform state pull
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *state
+  - run: terraform init -input=false -no-color
     in: <root>/reader
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: &init-3 |
@@ -413,6 +544,9 @@ steps:
       Initializing provider plugins...
 
       Terraform has been successfully initialized!
+  - run: terraform state pull
+    in: <root>/reader
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
   - run: terraform plan -input=false -no-color -json -destroy -lock=false -out=<plan-refreshed> -var-file=<set>
     in: <root>/reader
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -431,7 +565,7 @@ steps:
       {"@level":"info","@message":"shelf_item.app: Destruction complete after <took>","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.app","module":"","resource":"shelf_item.app","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"app","resource_key":null},"action":"delete","elapsed_seconds":0},"type":"apply_complete"}
       {"@level":"info","@message":"shelf_item.db: Destroying... [id=item-db]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"delete","id_key":"id","id_value":"item-db"},"type":"apply_start"}
       {"@level":"info","@message":"shelf_item.db: Destruction complete after <took>","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"shelf_item.db","module":"","resource":"shelf_item.db","implied_provider":"shelf","resource_type":"shelf_item","resource_name":"db","resource_key":null},"action":"delete","elapsed_seconds":0},"type":"apply_complete"}
-      {"@level":"info","@message":"terraform_data.backup: Destroying... [id=<id-2>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"action":"delete","id_key":"id","id_value":"<id-2>"},"type":"apply_start"}
+      {"@level":"info","@message":"terraform_data.backup: Destroying... [id=<id-5>]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"action":"delete","id_key":"id","id_value":"<id-5>"},"type":"apply_start"}
       {"@level":"info","@message":"terraform_data.backup: Provisioning with 'local-exec'...","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"provisioner":"local-exec"},"type":"provision_start"}
       {"@level":"info","@message":"terraform_data.backup: (local-exec): Executing: [\"/bin/sh\" \"-c\" \"true\"]","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"provisioner":"local-exec","output":"Executing: [\"/bin/sh\" \"-c\" \"true\"]"},"type":"provision_progress"}
       {"@level":"info","@message":"terraform_data.backup: (local-exec) Provisioning complete","@module":"terraform.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.backup","module":"","resource":"terraform_data.backup","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"backup","resource_key":null},"provisioner":"local-exec"},"type":"provision_complete"}
@@ -447,6 +581,20 @@ steps:
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: *init-2
+  - run: terraform state pull
+    in: <root>/shop
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &state-2 |+
+      {
+        "version": 4,
+        "terraform_version": "1.14.9",
+        "serial": 1,
+        "lineage": "<id-4>",
+        "outputs": {},
+        "resources": [],
+        "check_results": null
+      }
+
   - run: terraform plan -input=false -no-color -json -destroy -lock=false -out=<plan-refreshed>
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -463,17 +611,7 @@ steps:
   - run: terraform state pull
     in: <root>/shop
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |+
-      {
-        "version": 4,
-        "terraform_version": "1.14.9",
-        "serial": 1,
-        "lineage": "<id-3>",
-        "outputs": {},
-        "resources": [],
-        "check_results": null
-      }
-
+    stdout: *state-2
   - run: terraform init -input=false -no-color
     in: <root>/reader
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -481,3 +619,57 @@ steps:
   - run: terraform state pull
     in: <root>/reader
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+- preview: copied
+  files:
+    copied/main.tf: |-
+      resource "terraform_data" "db" {}
+  commands:
+  - run: terraform version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: terraform init -input=false -no-color
+    in: <root>/copied
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: terraform state pull
+    in: <root>/copied
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &state-3 |+
+      {
+        "version": 4,
+        "terraform_version": "1.14.9",
+        "serial": 1,
+        "lineage": "<id-6>",
+        "outputs": {},
+        "resources": [
+          {
+            "mode": "managed",
+            "type": "terraform_data",
+            "name": "db",
+            "provider": "provider[\"terraform.io/builtin/terraform\"]",
+            "instances": [
+              {
+                "schema_version": 0,
+                "attributes": {
+                  "id": "<id-7>",
+                  "input": null,
+                  "output": null,
+                  "triggers_replace": null
+                },
+                "sensitive_attributes": [],
+                "identity_schema_version": 0
+              }
+            ]
+          }
+        ],
+        "check_results": null
+      }
+
+  - run: terraform init -input=false -no-color
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: terraform state pull
+    in: <root>/renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *state-3

@@ -127,6 +127,13 @@ class OpenTofuAdapter(BuiltInAdapter):
         return result
 
     @returns_failure
+    def list_objects(self, place: Workplace) -> Sequence[str] | Failure:
+        """Identify the objects in the state, so that another stack's destroy leaves them alone."""
+        from sluiceway.adapters.opentofu.shared_objects import index_objects
+
+        return tuple(index_objects(place))
+
+    @returns_failure
     def read_outputs(self, place: Workplace) -> Outputs | Failure:
         """Read the root module's outputs from its state."""
         from sluiceway.adapters.opentofu.outputs import read_outputs

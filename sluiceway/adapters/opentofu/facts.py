@@ -1,8 +1,9 @@
-"""Finds what ``autoDeploy`` must know about a plan. None of it takes a further command."""
+"""Finds what ``protect`` and ``autoDeploy`` must know about a plan, without a further command."""
 
 from sluiceway.adapters.json_trees import as_mapping, as_string, get_child
 from sluiceway.adapters.opentofu.code.configuration import INSTANCE_KEY
 from sluiceway.adapters.opentofu.drift_detection import find_drift
+from sluiceway.adapters.opentofu.plan.changes import PlannedChange
 from sluiceway.adapters.opentofu.plan.secrets import prior_resources
 from sluiceway.adapters.opentofu.plan.unstated import Provisioners, find_deferred_reads
 from sluiceway.adapters.opentofu.planner import PlanRun
@@ -14,6 +15,11 @@ NO_CHANGES = Facts(is_first_deploy=True)
 """The facts of an empty plan. It is not read, so we can't tell whether there is a state."""
 
 _PROGRAM_DATA_SOURCE = "external"
+
+# Deleting one of these deletes objects in a cluster, which the state doesn't list.
+_CONTAINER_TYPES = ("helm_release", "kubernetes_namespace", "kubernetes_namespace_v1")
+_MANIFEST_TYPES = ("kubernetes_manifest", "kubectl_manifest")
+_CONTAINER_KINDS = ("Namespace", "CustomResourceDefinition")
 
 
 def find_facts(run: PlanRun, provisioners: Provisioners) -> Facts:
@@ -31,8 +37,24 @@ def find_facts(run: PlanRun, provisioners: Provisioners) -> Facts:
         is_first_deploy=not _was_deployed(run),
         code_types=sorted_unique(code_types),
         overwritten=sorted_unique(change.address for change in find_drift(run)),
+        collateral={
+            planned.change.address: None
+            for planned in run.content.changes
+            if deletes_unlisted_objects(planned)
+        },
         previous_types=_find_previous_types(run),
     )
+
+
+def deletes_unlisted_objects(planned: PlannedChange) -> bool:
+    if planned.change.op not in ("delete", "replace"):
+        return False
+    if planned.change.type not in _MANIFEST_TYPES:
+        return planned.change.type in _CONTAINER_TYPES
+
+    before = as_mapping(get_child(planned.entry.get("change"), "before"))
+    kind = get_child(before.get("manifest"), "kind") or before.get("kind")
+    return kind in _CONTAINER_KINDS
 
 
 def _find_previous_types(run: PlanRun) -> dict[str, str]:

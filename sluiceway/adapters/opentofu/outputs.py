@@ -50,8 +50,13 @@ def read_state(workplace: Workplace) -> tuple[Outputs, dict[str, Any]]:
 
 def is_state_empty(workplace: Workplace) -> bool:
     """Check that the state certainly has no object and no output, without a plan."""
-    state = _read_state(workplace, _load_root_module(workplace))
+    state = find_state(workplace)
     return state is not None and not state.get("resources") and not state.get("outputs")
+
+
+def find_state(workplace: Workplace) -> dict[str, Any] | None:
+    """Return the state, or None if finding it takes an output that doesn't exist."""
+    return _read_state(workplace, _load_root_module(workplace))
 
 
 def _load_root_module(workplace: Workplace) -> Configuration:
@@ -59,7 +64,6 @@ def _load_root_module(workplace: Workplace) -> Configuration:
 
 
 def _read_state(workplace: Workplace, code: Configuration) -> dict[str, Any] | None:
-    """Return the state, or None if finding it takes an output that doesn't exist."""
     settings = _resolve_settings_for_init(workplace, code)
     if settings is None:
         return None

@@ -17,6 +17,7 @@ from sluiceway.adapters.opentofu.output.outline import DESTRUCTIVE_ACTIONS
 from sluiceway.adapters.opentofu.outputs import is_state_empty
 from sluiceway.adapters.opentofu.planner import Planner, PlanRun, open_planner
 from sluiceway.adapters.opentofu.row import build_preview
+from sluiceway.adapters.opentofu.shared_objects import check_nothing_is_shared
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.phrases import CHECK_DRIFT_AND_REPAIR
@@ -43,6 +44,7 @@ def preview_destroy(workplace: Workplace, *, keep: bool) -> Preview:
         if setting.key not in workplace.settings:
             return _preview_without_variable(workplace, setting.key)
 
+    check_nothing_is_shared(workplace)
     with open_planner(workplace, keep=keep) as planner:
         run = planner.refreshing_plan()
         result = replace(build_preview(run), is_free_of_drift=True)
