@@ -237,7 +237,10 @@ def picture(name: str, folder: str) -> str:
 
 def pictures() -> dict[Path, str]:
     """Return the pictures of terminals and of the dashboard, by file."""
-    made = {name: drawn(name, _printed(it.recording, it.act, it.stack)) for name, it in PICTURES.items()}
+    made = {
+        name: drawn(name, _printed(shown.recording, shown.act, shown.stack, values=shown.values))
+        for name, shown in PICTURES.items()
+    }
     made |= {name: pictured(name) for name in ISSUES}
     return {ROOT / "docs" / "screens" / f"{name}.svg": svg for name, svg in made.items()}
 

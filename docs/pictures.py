@@ -65,20 +65,23 @@ class Picture:
     stack: str
     alt: str
     columns: int = 80
+    values: bool = False
 
     @property
     def typed(self) -> str:
         """The command."""
-        return f"sluiceway {self.act} {self.stack}".strip()
+        words = ("sluiceway", self.act, self.stack, "--values" if self.values else "")
+        return " ".join(filter(None, words))
 
 
 PICTURES = {
     "mixed": Picture(
-        "kubectl/named-lines:preview",
+        "kubectl/demo-review:values",
         "preview",
         "",
-        "A terminal with a preview. The row begins with a DELETE in red, then comes a line for each field that is "
-        "added, changed or removed, such as the image, nginx:1.29 → 1.30; below stands the command that deploys it.",
+        "A terminal with a preview and its values: a DELETE in red, one changed line of a config file, the image "
+        "nginx:1.29 → 1.30, and a Secret whose values stay hidden. Below is the command that deploys exactly this.",
+        values=True,
     ),
     "drift": Picture(
         "kubectl/drift-changed:drift",
@@ -141,6 +144,8 @@ def drawn(name: str, lines: Iterable[Line]) -> str:
     )
     dark += f"\nsvg > rect {{ fill: {_DARK.background_color.hex} }}"
     dark += f"\n.{name}-title {{ fill: {_DARK.foreground_color.hex} }}"
+    # Only reversed text has a background of its own.
+    dark += f"\nsvg > g > rect {{ fill: {_DARK.foreground_color.hex} }}"
     svg = svg.replace("@title@", escape(picture.typed)).replace("@text@", escape(as_text(parts)))
     svg = svg.replace("@dark@", dark).replace("rgba(255,255,255,0.35)", "#8b949e")
     svg = re.sub(r"\s*<g transform=\"translate\(26,22\)\">.*?</g>", "", svg, flags=re.DOTALL)  # a window's buttons

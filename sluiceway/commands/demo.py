@@ -36,6 +36,7 @@ class Stop:
     expected_exit: Exit = Exit.DONE
     tool: str = "kubectl"
     repair_drift: bool = False
+    values: bool = False
 
 
 # pyproject.toml lists these scenarios too, to put their recordings into the wheel.
@@ -65,6 +66,13 @@ TOUR: Final = (
         step="preview",
     ),
     Stop(
+        caption="--values shows every value that is not secret, under the same hash.",
+        command=DemoCommand.PREVIEW,
+        scenario="demo-review",
+        step="values",
+        values=True,
+    ),
+    Stop(
         caption="The tool's own diff shows values, except a Secret's.",
         command=DemoCommand.DIFF,
         scenario="demo-diff",
@@ -81,6 +89,12 @@ TOUR: Final = (
         command=DemoCommand.PREVIEW,
         scenario="prune",
         step="preview",
+    ),
+    Stop(
+        caption="With `protect: [PersistentVolumeClaim]`, this delete gets no hash to approve.",
+        command=DemoCommand.PREVIEW,
+        scenario="demo-review",
+        step="protected",
     ),
     Stop(
         caption="An autoscaler owns a field. The row says what to do.",
@@ -167,7 +181,9 @@ def run(args: Arguments, output: Output, command: DemoCommand | None) -> int:
 
 def _run_stop(demo_args: Arguments, output: Output, stop: Stop) -> int:
     recording = _find_newest_version(stop) / stop.scenario
-    args = replace(demo_args, replay=f"{recording}:{stop.step}", in_demo=True, quiet=True)
+    args = replace(
+        demo_args, replay=f"{recording}:{stop.step}", in_demo=True, quiet=True, values=stop.values
+    )
 
     if stop.command is DemoCommand.DIFF:
         return diff.run(args, output, stop.stack)
@@ -206,7 +222,9 @@ def _opening_lines(stop: Stop) -> list[Line]:
     if command is DemoCommand.DEPLOY:
         # A deploy starts with the command that shows the hash.
         command = DemoCommand.DRIFT if stop.repair_drift else DemoCommand.PREVIEW
-    return [_comment(stop.caption), _prompt(f"sluiceway {command} {stop.stack}"), make_line("")]
+    flags = " --values" if stop.values else ""
+    prompt = _prompt(f"sluiceway {command} {stop.stack}{flags}")
+    return [_comment(stop.caption), prompt, make_line("")]
 
 
 def _closing_lines() -> list[Line]:

@@ -81,6 +81,10 @@ def test_the_whole_tour_needs_no_tool(program: Program, monkeypatch: pytest.Monk
         "+ containers[web].env[LOG_LEVEL]\n",
         "Secret shop/credentials\n              ~ data\n",
         "-  log-level: info\n+  log-level: debug\n",
+        "$ sluiceway preview app --values\n",
+        "+   client_max_body_size 50m;\n",
+        "[protected]",
+        'add `unprotect: ["PersistentVolumeClaim/shop/orders"]`',
         "by kubectl scale",
         "by kubectl-patch (Update, 2026-11-30T12:30:04Z)",  # the recording holds a stand-in for the time
         "another field manager owns",
