@@ -34,15 +34,7 @@ def find_need_for_approval(row: Row, stack: Stack, deploys_disabled_by: str = ""
 
 
 def _find_obstacles(row: Row, facts: Facts, rules: Rules) -> Iterator[str]:
-    if facts.is_first_deploy:
-        yield "`autoDeploy` never does a stack's first deploy"
-    if row.drift or row.refreshed or not row.changes:
-        yield "`autoDeploy` never repairs drift"
-    if facts.overwritten:
-        yield f"it overwrites a change by hand to {join_names(facts.overwritten)}"
-    if not row.covers_values:
-        yield "its hash does not cover values"
-
+    yield from _find_row_obstacles(row, facts)
     for change in row.changes:
         yield from _find_forbidden_traits(change, facts, rules)
 
@@ -60,6 +52,19 @@ def _find_obstacles(row: Row, facts: Facts, rules: Rules) -> Iterator[str]:
     yield from _find_collateral_obstacles(facts, rules)
 
 
+def _find_row_obstacles(row: Row, facts: Facts) -> Iterator[str]:
+    if facts.is_first_deploy:
+        yield "`autoDeploy` never does a stack's first deploy"
+    if row.drift or row.refreshed or not row.changes:
+        yield "`autoDeploy` never repairs drift"
+    if facts.overwritten:
+        yield f"it overwrites a change by hand to {join_names(facts.overwritten)}"
+    if facts.taken_over:
+        yield f"it takes over {join_names(facts.taken_over)}"
+    if not row.covers_values:
+        yield "its hash does not cover values"
+
+
 def _find_forbidden_traits(change: Change, facts: Facts, rules: Rules) -> Iterator[str]:
     if is_change_protected(change, facts, rules):
         yield f"{change.address} is protected"
@@ -69,6 +74,8 @@ def _find_forbidden_traits(change: Change, facts: Facts, rules: Rules) -> Iterat
         yield f"it {_TRACKING_VERBS[change.tracking]} {change.address}"
     if change.holders:
         yield f"it takes over fields of {change.address} from {change.holders[0].manager}"
+    if change.op == "update" and not _has_stated_keys(change):
+        yield f"the update of {change.address} names no field that the code sets"
 
 
 def _find_collateral_obstacles(facts: Facts, rules: Rules) -> Iterator[str]:
@@ -88,14 +95,13 @@ def _find_collateral_obstacles(facts: Facts, rules: Rules) -> Iterator[str]:
 def _matches(item: AutoDeployRule, change: Change) -> bool:
     if not _matches_op_and_type(item, change):
         return False
-    if change.op not in ("update", "replace"):
+    if change.op not in ("update", "replace") or item.paths is None:
         return True
+    return _has_stated_keys(change) and not _list_unmatched_keys(change, item.paths)
 
-    has_keys = bool(set(change.changed_keys).difference(change.computed_keys))
-    if item.paths is None:
-        # Some objects, such as outputs, have no fields. Only an item with a type allows those.
-        return has_keys or item.type is not None
-    return has_keys and not _list_unmatched_keys(change, item.paths)
+
+def _has_stated_keys(change: Change) -> bool:
+    return not set(change.changed_keys).issubset(change.computed_keys)
 
 
 def _matches_op_and_type(item: AutoDeployRule, change: Change) -> bool:

@@ -28,3 +28,5 @@ class Facts:
     """What each change takes along, by its address. None means that it could not be read."""
     previous_types: Mapping[str, str] = field(default_factory=dict)
     """The former type of each object that a move gives another type, by its new address."""
+    taken_over: tuple[str, ...] = ()
+    """The addresses of the objects that the deploy takes over, although they have no change."""

@@ -48,11 +48,17 @@ def apply_rules(row: Row, stack: Stack, *, deploys_disabled_by: str = "") -> Row
 
 
 def block_row(row: Row, blocker: Blocker, note: str) -> Row:
-    """Add the note, and take away the row's hash if a deploy would do anything."""
+    """Add the note. If a deploy would do anything, the row is pending and has no hash."""
     row = _add_note(row, Note(note, BLOCKED))
     if not row.has_work:
         return row
-    return replace(row, hash=None, blocked_by=row.blocked_by or blocker)
+
+    # A blocked row fails no scan. During an incident, a held stack often has conflicts.
+    if row.reason is not None:
+        remark = f"Apart from that, a deploy would fail: {row.reason.text}"
+        row = replace(row, reason=None, notes=(*row.notes, remark))
+    state = "pending" if row.state == "drift" else row.state
+    return replace(row, state=state, hash=None, blocked_by=row.blocked_by or blocker)
 
 
 def _add_note(row: Row, note: Note) -> Row:

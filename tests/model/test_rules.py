@@ -9,6 +9,7 @@ import yaml
 from sluiceway.model.changes import Change, Edit, Holder
 from sluiceway.model.facts import Collateral, Facts
 from sluiceway.model.notes import BLOCKED, NEEDS_APPROVAL, STALE_UNPROTECT, get_note_id
+from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Footprint, Row
 from sluiceway.model.rules import apply_rules
 from sluiceway.model.stacks import AutoDeployRule, Rules, Stack
@@ -51,6 +52,20 @@ def test_hold_takes_the_hash_and_wins_over_auto_deploy() -> None:
     assert (row.state, row.hash, row.blocked_by, row.auto_deploy, row.failed) == ("pending", None, "hold", False, False)
     assert [(get_note_id(note), "incident 412" in note) for note in row.notes] == [(BLOCKED, True)]
     assert judge(row).blocked_by == "hold"
+
+
+@pytest.mark.parametrize("rules", [{"hold": "why"}, {"protect": (CLAIM.type,)}])
+def test_blocked_row_is_pending_and_fails_no_scan(rules) -> None:
+    drifted = judge(replace(make_row(CLAIM), state="drift", drift=(IMAGE,)), **rules)
+    assert (drifted.state, drifted.drift) == ("pending", (IMAGE,))
+
+    conflict = Reason("tool-error", "another manager owns it", "Repair it.", detail="conflict")
+    conflicting = judge(replace(make_row(CLAIM), hash=None, reason=conflict), **rules)
+    assert (conflicting.state, conflicting.failed) == ("pending", False)
+    assert conflict.text in conflicting.notes[-1]
+
+    unreadable = replace(make_row(), state="preview-failed", reason=conflict)
+    assert judge(unreadable, **rules).failed
 
 
 def test_hold_blocks_upkeep_but_not_a_row_with_nothing_to_do() -> None:
@@ -134,7 +149,10 @@ OUTPUT = Change("output.host", "output", "host", "update")
         (replace(COMPUTED, changed_keys=("arn",)), AutoDeployRule(("update",), paths=(IMAGE_KEY,)), False),
         (OUTPUT, AutoDeployRule(("update",)), False),
         (OUTPUT, AutoDeployRule(("update",), "output", ("*",)), False),
-        (OUTPUT, AutoDeployRule(("update",), "output"), True),
+        (OUTPUT, AutoDeployRule(("update",), "output"), False),
+        (replace(COMPUTED, changed_keys=("arn",)), AutoDeployRule(("update",), "*"), False),
+        (replace(CLAIM, op="replace"), AutoDeployRule(("replace",), CLAIM.type), True),
+        (replace(CLAIM, op="replace"), AutoDeployRule(("replace",), CLAIM.type, ("*",)), False),
         (CLAIM, AutoDeployRule(OPS), False),
     ]
 )
@@ -221,7 +239,9 @@ def test_nothing_on_the_never_list_qualifies(changes, items, fraction) -> None:
         replace(row, facts=replace(FACTS, overwritten=(address,))),
         replace(row, facts=replace(FACTS, code_types=("provisioner",))),
         replace(row, facts=replace(FACTS, collateral={address: None})),
+        replace(row, facts=replace(FACTS, taken_over=("ConfigMap/unchanged",))),
         replace(row, destroys=True),
+        with_change(op="update", changed_keys=()),
         replace(row, drift=(IMAGE,)),
         replace(row, refreshed=True),
         replace(row, covers_values=False),

@@ -1,11 +1,11 @@
 format: 2
 scenario: facts-for-rules
-description: protect sees what a delete or a scale-down takes along. autoDeploy leaves a first deploy, a Job, an object that was deleted by hand, and a create that can't be told from one.
+description: protect sees what a delete or a scale-down takes along. autoDeploy leaves a first deploy, a Job, an object that was deleted by hand, a create that can't be told from one, and the takeover of an unchanged object.
 repository: octo-org/shop
 cluster: local
 versions: {kubectl: v1.34.0, server: v1.34.4}
-digest: sha256:66fb90d1be6592d89ca56cf082ff5e1d31d82a7c5c4d1268957e31ab783c6f48
-scenario_digest: sha256:0fdebfcd3041a7f5d47f07b02c39225e
+digest: sha256:5b390095c232f1584ec7b738e8213a152c7c1ca5fd2e4558a3f1fe732ee3951a
+scenario_digest: sha256:dada7f3e239926c4f5129da882810d8d
 steps:
 - preview: preview
   files:
@@ -84,6 +84,15 @@ steps:
                   requests:
                     cpu: 50m
                     memory: 64Mi
+    client-side.yaml: |
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: old}
+      spec:
+        persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}
+        selector: {matchLabels: {app: old}}
+        template: {metadata: {labels: {app: old}}, spec: {containers: [{name: a, image: a}]}}
+        volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: none, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}]
     data.yaml: |
       apiVersion: v1
       kind: List
@@ -121,6 +130,18 @@ steps:
         protect:
         - Secret
         - PersistentVolumeClaim
+      - path: client-side.yaml
+        tool: kubectl
+        options:
+          namespace: shop
+        protect:
+        - PersistentVolumeClaim
+      - path: takeover.yaml
+        tool: kubectl
+        options:
+          namespace: shop
+        autoDeploy:
+        - op: update
       - path: qualifies.yaml
         tool: kubectl
         options:
@@ -157,6 +178,10 @@ steps:
         autoDeploy:
         - op: create
           type: '*'
+    takeover.yaml: |
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: takeover}, data: {a: new}}
+      ---
+      {apiVersion: v1, kind: ConfigMap, metadata: {name: theirs}, data: {a: b}}
     tools/deployment.yaml: |
       apiVersion: apps/v1
       kind: Deployment
@@ -225,6 +250,908 @@ steps:
         },
         "kustomizeVersion": "v5.7.1"
       }
+  - run: kubectl diff --server-side --namespace=shop -f <set>
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 2
+    stderr: |
+      W diff.go:723] Object (apps/v1, Kind=StatefulSet: old) keeps changing, diffing without lock
+      Error from server (Conflict): Apply failed with 1 conflict: conflict with "kubectl-client-side-apply" using apps/v1: .spec.volumeClaimTemplates
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "apps/v1",
+                  "kind": "StatefulSet",
+                  "metadata": {
+                      "annotations": {
+                          "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"apps/v1\",\"kind\":\"StatefulSet\",\"metadata\":{\"annotations\":{},\"name\":\"old\",\"namespace\":\"shop\"},\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Delete\"},\"replicas\":2,\"selector\":{\"matchLabels\":{\"app\":\"old\"}},\"template\":{\"metadata\":{\"labels\":{\"app\":\"old\"}},\"spec\":{\"containers\":[{\"image\":\"a\",\"name\":\"a\"}]}},\"volumeClaimTemplates\":[{\"metadata\":{\"name\":\"data\"},\"spec\":{\"accessModes\":[\"ReadWriteOnce\"],\"resources\":{\"requests\":{\"storage\":\"1Mi\"}},\"storageClassName\":\"none\"}}]}}\n"
+                      },
+                      "creationTimestamp": "<time-step-11>",
+                      "generation": 1,
+                      "managedFields": [
+                          {
+                              "apiVersion": "apps/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:status": {
+                                      "f:collisionCount": {},
+                                      "f:currentReplicas": {},
+                                      "f:currentRevision": {},
+                                      "f:observedGeneration": {},
+                                      "f:replicas": {},
+                                      "f:updateRevision": {},
+                                      "f:updatedReplicas": {}
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "subresource": "status",
+                              "time": "<time-step-11>"
+                          },
+                          {
+                              "apiVersion": "apps/v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubectl.kubernetes.io/last-applied-configuration": {}
+                                      }
+                                  },
+                                  "f:spec": {
+                                      "f:persistentVolumeClaimRetentionPolicy": {
+                                          ".": {},
+                                          "f:whenDeleted": {},
+                                          "f:whenScaled": {}
+                                      },
+                                      "f:podManagementPolicy": {},
+                                      "f:replicas": {},
+                                      "f:revisionHistoryLimit": {},
+                                      "f:selector": {},
+                                      "f:template": {
+                                          "f:metadata": {
+                                              "f:labels": {
+                                                  ".": {},
+                                                  "f:app": {}
+                                              }
+                                          },
+                                          "f:spec": {
+                                              "f:containers": {
+                                                  "k:{\"name\":\"a\"}": {
+                                                      ".": {},
+                                                      "f:image": {},
+                                                      "f:imagePullPolicy": {},
+                                                      "f:name": {},
+                                                      "f:resources": {},
+                                                      "f:terminationMessagePath": {},
+                                                      "f:terminationMessagePolicy": {}
+                                                  }
+                                              },
+                                              "f:dnsPolicy": {},
+                                              "f:restartPolicy": {},
+                                              "f:schedulerName": {},
+                                              "f:securityContext": {},
+                                              "f:terminationGracePeriodSeconds": {}
+                                          }
+                                      },
+                                      "f:updateStrategy": {
+                                          "f:rollingUpdate": {
+                                              ".": {},
+                                              "f:partition": {}
+                                          },
+                                          "f:type": {}
+                                      },
+                                      "f:volumeClaimTemplates": {}
+                                  }
+                              },
+                              "manager": "kubectl-client-side-apply",
+                              "operation": "Update",
+                              "time": "<time-step-11>"
+                          }
+                      ],
+                      "name": "old",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-1>",
+                      "uid": "<uid-1>"
+                  },
+                  "spec": {
+                      "persistentVolumeClaimRetentionPolicy": {
+                          "whenDeleted": "Retain",
+                          "whenScaled": "Delete"
+                      },
+                      "podManagementPolicy": "OrderedReady",
+                      "replicas": 2,
+                      "revisionHistoryLimit": 10,
+                      "selector": {
+                          "matchLabels": {
+                              "app": "old"
+                          }
+                      },
+                      "serviceName": "",
+                      "template": {
+                          "metadata": {
+                              "labels": {
+                                  "app": "old"
+                              }
+                          },
+                          "spec": {
+                              "containers": [
+                                  {
+                                      "image": "a",
+                                      "imagePullPolicy": "Always",
+                                      "name": "a",
+                                      "resources": {},
+                                      "terminationMessagePath": "/dev/termination-log",
+                                      "terminationMessagePolicy": "File"
+                                  }
+                              ],
+                              "dnsPolicy": "ClusterFirst",
+                              "restartPolicy": "Always",
+                              "schedulerName": "default-scheduler",
+                              "securityContext": {},
+                              "terminationGracePeriodSeconds": 30
+                          }
+                      },
+                      "updateStrategy": {
+                          "rollingUpdate": {
+                              "partition": 0
+                          },
+                          "type": "RollingUpdate"
+                      },
+                      "volumeClaimTemplates": [
+                          {
+                              "apiVersion": "v1",
+                              "kind": "PersistentVolumeClaim",
+                              "metadata": {
+                                  "name": "data"
+                              },
+                              "spec": {
+                                  "accessModes": [
+                                      "ReadWriteOnce"
+                                  ],
+                                  "resources": {
+                                      "requests": {
+                                          "storage": "1Mi"
+                                      }
+                                  },
+                                  "storageClassName": "none",
+                                  "volumeMode": "Filesystem"
+                              },
+                              "status": {
+                                  "phase": "Pending"
+                              }
+                          }
+                      ]
+                  },
+                  "status": {
+                      "availableReplicas": 0,
+                      "collisionCount": 0,
+                      "currentReplicas": 1,
+                      "currentRevision": "old-77dff7dfd8",
+                      "observedGeneration": 1,
+                      "replicas": 1,
+                      "updateRevision": "old-77dff7dfd8",
+                      "updatedReplicas": 1
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "ca.crt": "<certificate-1>"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
+                      },
+                      "creationTimestamp": "<time-step-0>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:ca.crt": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubernetes.io/description": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "time": "<time-step-0>"
+                          }
+                      ],
+                      "name": "kube-root-ca.crt",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-2>",
+                      "uid": "<uid-2>"
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
+  - run: kubectl diff --server-side --namespace=shop --force-conflicts --show-managed-fields -f <set>
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 1
+    stdout: |
+      diff -N -U1000000 <tmp>/LIVE-1/apps.v1.StatefulSet.shop.old <tmp>/MERGED-2/apps.v1.StatefulSet.shop.old
+      --- <tmp>/LIVE-1/apps.v1.StatefulSet.shop.old
+      +++ <tmp>/MERGED-2/apps.v1.StatefulSet.shop.old
+      @@ -1,129 +1,149 @@
+       apiVersion: apps/v1
+       kind: StatefulSet
+       metadata:
+         annotations:
+           kubectl.kubernetes.io/last-applied-configuration: |
+      -      {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"annotations":{},"name":"old","namespace":"shop"},"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Delete"},"replicas":2,"selector":{"matchLabels":{"app":"old"}},"template":{"metadata":{"labels":{"app":"old"}},"spec":{"containers":[{"image":"a","name":"a"}]}},"volumeClaimTemplates":[{"metadata":{"name":"data"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Mi"}},"storageClassName":"none"}}]}}
+      +      {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"old","namespace":"shop"},"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Delete"},"selector":{"matchLabels":{"app":"old"}},"template":{"metadata":{"labels":{"app":"old"}},"spec":{"containers":[{"image":"a","name":"a"}]}},"volumeClaimTemplates":[{"metadata":{"name":"data"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Mi"}},"storageClassName":"none"}}]}}
+         creationTimestamp: "<time-step-11>"
+         generation: 1
+         managedFields:
+         - apiVersion: apps/v1
+           fieldsType: FieldsV1
+           fieldsV1:
+      +      f:spec:
+      +        f:persistentVolumeClaimRetentionPolicy:
+      +          f:whenScaled: {}
+      +        f:selector: {}
+      +        f:template:
+      +          f:metadata:
+      +            f:labels:
+      +              f:app: {}
+      +          f:spec:
+      +            f:containers:
+      +              k:{"name":"a"}:
+      +                .: {}
+      +                f:image: {}
+      +                f:name: {}
+      +        f:volumeClaimTemplates: {}
+      +    manager: kubectl
+      +    operation: Apply
+      +    time: "<time-step-22>"
+      +  - apiVersion: apps/v1
+      +    fieldsType: FieldsV1
+      +    fieldsV1:
+             f:status:
+               f:collisionCount: {}
+               f:currentReplicas: {}
+               f:currentRevision: {}
+               f:observedGeneration: {}
+               f:replicas: {}
+               f:updateRevision: {}
+               f:updatedReplicas: {}
+           manager: kube-controller-manager
+           operation: Update
+           subresource: status
+           time: "<time-step-11>"
+         - apiVersion: apps/v1
+           fieldsType: FieldsV1
+           fieldsV1:
+             f:metadata:
+               f:annotations:
+                 .: {}
+                 f:kubectl.kubernetes.io/last-applied-configuration: {}
+             f:spec:
+               f:persistentVolumeClaimRetentionPolicy:
+                 .: {}
+                 f:whenDeleted: {}
+                 f:whenScaled: {}
+               f:podManagementPolicy: {}
+               f:replicas: {}
+               f:revisionHistoryLimit: {}
+               f:selector: {}
+               f:template:
+                 f:metadata:
+                   f:labels:
+                     .: {}
+                     f:app: {}
+                 f:spec:
+                   f:containers:
+                     k:{"name":"a"}:
+                       .: {}
+                       f:image: {}
+                       f:imagePullPolicy: {}
+                       f:name: {}
+                       f:resources: {}
+                       f:terminationMessagePath: {}
+                       f:terminationMessagePolicy: {}
+                   f:dnsPolicy: {}
+                   f:restartPolicy: {}
+                   f:schedulerName: {}
+                   f:securityContext: {}
+                   f:terminationGracePeriodSeconds: {}
+               f:updateStrategy:
+                 f:rollingUpdate:
+                   .: {}
+                   f:partition: {}
+                 f:type: {}
+      -        f:volumeClaimTemplates: {}
+           manager: kubectl-client-side-apply
+           operation: Update
+           time: "<time-step-11>"
+         name: old
+         namespace: shop
+         resourceVersion: "<resource-version-1>"
+         uid: <uid-1>
+       spec:
+         persistentVolumeClaimRetentionPolicy:
+           whenDeleted: Retain
+           whenScaled: Delete
+         podManagementPolicy: OrderedReady
+         replicas: 2
+         revisionHistoryLimit: 10
+         selector:
+           matchLabels:
+             app: old
+         serviceName: ""
+         template:
+           metadata:
+             labels:
+               app: old
+           spec:
+             containers:
+             - image: a
+               imagePullPolicy: Always
+               name: a
+               resources: {}
+               terminationMessagePath: /dev/termination-log
+               terminationMessagePolicy: File
+             dnsPolicy: ClusterFirst
+             restartPolicy: Always
+             schedulerName: default-scheduler
+             securityContext: {}
+             terminationGracePeriodSeconds: 30
+         updateStrategy:
+           rollingUpdate:
+             partition: 0
+           type: RollingUpdate
+         volumeClaimTemplates:
+         - apiVersion: v1
+           kind: PersistentVolumeClaim
+           metadata:
+             name: data
+           spec:
+             accessModes:
+             - ReadWriteOnce
+             resources:
+               requests:
+                 storage: 1Mi
+             storageClassName: none
+             volumeMode: Filesystem
+           status:
+             phase: Pending
+       status:
+         availableReplicas: 0
+         collisionCount: 0
+         currentReplicas: 1
+         currentRevision: old-77dff7dfd8
+         observedGeneration: 1
+         replicas: 1
+         updateRevision: old-77dff7dfd8
+         updatedReplicas: 1
+  - run: kubectl apply --server-side --dry-run=server --namespace=shop --force-conflicts --output=json -f <tmp>/probe.yaml
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "apps/v1",
+          "kind": "StatefulSet",
+          "metadata": {
+              "creationTimestamp": "<time-step-22>",
+              "generation": 1,
+              "name": "sluiceway-probe-0",
+              "namespace": "shop",
+              "uid": "<uid-3>"
+          },
+          "spec": {
+              "persistentVolumeClaimRetentionPolicy": {
+                  "whenDeleted": "Retain",
+                  "whenScaled": "Delete"
+              },
+              "podManagementPolicy": "OrderedReady",
+              "replicas": 1,
+              "revisionHistoryLimit": 10,
+              "selector": {
+                  "matchLabels": {
+                      "app": "old"
+                  }
+              },
+              "serviceName": "",
+              "template": {
+                  "metadata": {
+                      "labels": {
+                          "app": "old"
+                      }
+                  },
+                  "spec": {
+                      "containers": [
+                          {
+                              "image": "a",
+                              "imagePullPolicy": "Always",
+                              "name": "a",
+                              "resources": {},
+                              "terminationMessagePath": "/dev/termination-log",
+                              "terminationMessagePolicy": "File"
+                          }
+                      ],
+                      "dnsPolicy": "ClusterFirst",
+                      "restartPolicy": "Always",
+                      "schedulerName": "default-scheduler",
+                      "securityContext": {},
+                      "terminationGracePeriodSeconds": 30
+                  }
+              },
+              "updateStrategy": {
+                  "rollingUpdate": {
+                      "partition": 0
+                  },
+                  "type": "RollingUpdate"
+              },
+              "volumeClaimTemplates": [
+                  {
+                      "apiVersion": "v1",
+                      "kind": "PersistentVolumeClaim",
+                      "metadata": {
+                          "name": "data"
+                      },
+                      "spec": {
+                          "accessModes": [
+                              "ReadWriteOnce"
+                          ],
+                          "resources": {
+                              "requests": {
+                                  "storage": "1Mi"
+                              }
+                          },
+                          "storageClassName": "none",
+                          "volumeMode": "Filesystem"
+                      },
+                      "status": {
+                          "phase": "Pending"
+                      }
+                  }
+              ]
+          },
+          "status": {
+              "availableReplicas": 0,
+              "replicas": 0
+          }
+      }
+  - run: kubectl get PersistentVolumeClaim.v1. --namespace=shop --output=json
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: &get |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "v1",
+                  "kind": "PersistentVolumeClaim",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-9>",
+                      "finalizers": [
+                          "kubernetes.io/pvc-protection"
+                      ],
+                      "name": "data-db-0",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-3>",
+                      "uid": "<uid-4>"
+                  },
+                  "spec": {
+                      "accessModes": [
+                          "ReadWriteOnce"
+                      ],
+                      "resources": {
+                          "requests": {
+                              "storage": "1Mi"
+                          }
+                      },
+                      "storageClassName": "none",
+                      "volumeMode": "Filesystem"
+                  },
+                  "status": {
+                      "phase": "Pending"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "kind": "PersistentVolumeClaim",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-11>",
+                      "finalizers": [
+                          "kubernetes.io/pvc-protection"
+                      ],
+                      "labels": {
+                          "app": "old"
+                      },
+                      "name": "data-old-0",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-4>",
+                      "uid": "<uid-5>"
+                  },
+                  "spec": {
+                      "accessModes": [
+                          "ReadWriteOnce"
+                      ],
+                      "resources": {
+                          "requests": {
+                              "storage": "1Mi"
+                          }
+                      },
+                      "storageClassName": "none",
+                      "volumeMode": "Filesystem"
+                  },
+                  "status": {
+                      "phase": "Pending"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "kind": "PersistentVolumeClaim",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-9>",
+                      "finalizers": [
+                          "kubernetes.io/pvc-protection"
+                      ],
+                      "name": "data-old-1",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-5>",
+                      "uid": "<uid-6>"
+                  },
+                  "spec": {
+                      "accessModes": [
+                          "ReadWriteOnce"
+                      ],
+                      "resources": {
+                          "requests": {
+                              "storage": "1Mi"
+                          }
+                      },
+                      "storageClassName": "none",
+                      "volumeMode": "Filesystem"
+                  },
+                  "status": {
+                      "phase": "Pending"
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
+  - run: kubectl get Secret.v1.,ConfigMap.v1.,Service.v1.,StatefulSet.v1.apps,Deployment.v1.apps --namespace=shop --output=json
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: &get-2 |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "a": "b"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-9>",
+                      "name": "job",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-6>",
+                      "uid": "<uid-7>"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "ca.crt": "<certificate-1>"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
+                      },
+                      "creationTimestamp": "<time-step-0>",
+                      "name": "kube-root-ca.crt",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-2>",
+                      "uid": "<uid-2>"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "a": "b"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-9>",
+                      "name": "no-prune",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-7>",
+                      "uid": "<uid-8>"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "a": "old"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-9>",
+                      "name": "qualifies",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-8>",
+                      "uid": "<uid-9>"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "objects": "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"name\":\"deleted\"}\n"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "sluiceway.dev/stack": "deleted.yaml"
+                      },
+                      "creationTimestamp": "<time-step-9>",
+                      "labels": {
+                          "app.kubernetes.io/managed-by": "sluiceway"
+                      },
+                      "name": "sluiceway-2e4799830782cf6e",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-9>",
+                      "uid": "<uid-10>"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "objects": "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"name\":\"job\"}\n"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "sluiceway.dev/stack": "job.yaml"
+                      },
+                      "creationTimestamp": "<time-step-9>",
+                      "labels": {
+                          "app.kubernetes.io/managed-by": "sluiceway"
+                      },
+                      "name": "sluiceway-b4ac7ccf3de4f726",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-10>",
+                      "uid": "<uid-11>"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "a": "old"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-9>",
+                      "name": "takeover",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-11>",
+                      "uid": "<uid-12>"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "a": "b"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-13>",
+                      "name": "theirs",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-12>",
+                      "uid": "<uid-13>"
+                  }
+              },
+              {
+                  "apiVersion": "apps/v1",
+                  "kind": "StatefulSet",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-9>",
+                      "generation": 1,
+                      "name": "db",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-13>",
+                      "uid": "<uid-14>"
+                  },
+                  "spec": {
+                      "persistentVolumeClaimRetentionPolicy": {
+                          "whenDeleted": "Retain",
+                          "whenScaled": "Delete"
+                      },
+                      "podManagementPolicy": "OrderedReady",
+                      "replicas": 1,
+                      "revisionHistoryLimit": 10,
+                      "selector": {
+                          "matchLabels": {
+                              "app": "db"
+                          }
+                      },
+                      "serviceName": "",
+                      "template": {
+                          "metadata": {
+                              "labels": {
+                                  "app": "db"
+                              }
+                          },
+                          "spec": {
+                              "containers": [
+                                  {
+                                      "image": "a",
+                                      "imagePullPolicy": "Always",
+                                      "name": "a",
+                                      "resources": {},
+                                      "terminationMessagePath": "/dev/termination-log",
+                                      "terminationMessagePolicy": "File"
+                                  }
+                              ],
+                              "dnsPolicy": "ClusterFirst",
+                              "restartPolicy": "Always",
+                              "schedulerName": "default-scheduler",
+                              "securityContext": {},
+                              "terminationGracePeriodSeconds": 30
+                          }
+                      },
+                      "updateStrategy": {
+                          "rollingUpdate": {
+                              "partition": 0
+                          },
+                          "type": "RollingUpdate"
+                      },
+                      "volumeClaimTemplates": [
+                          {
+                              "apiVersion": "v1",
+                              "kind": "PersistentVolumeClaim",
+                              "metadata": {
+                                  "name": "data"
+                              },
+                              "spec": {
+                                  "accessModes": [
+                                      "ReadWriteOnce"
+                                  ],
+                                  "resources": {
+                                      "requests": {
+                                          "storage": "1Mi"
+                                      }
+                                  },
+                                  "volumeMode": "Filesystem"
+                              },
+                              "status": {
+                                  "phase": "Pending"
+                              }
+                          }
+                      ]
+                  },
+                  "status": {
+                      "availableReplicas": 0,
+                      "collisionCount": 0,
+                      "currentReplicas": 1,
+                      "currentRevision": "db-6878c4b857",
+                      "observedGeneration": 1,
+                      "replicas": 1,
+                      "updateRevision": "db-6878c4b857",
+                      "updatedReplicas": 1
+                  }
+              },
+              {
+                  "apiVersion": "apps/v1",
+                  "kind": "StatefulSet",
+                  "metadata": {
+                      "annotations": {
+                          "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"apps/v1\",\"kind\":\"StatefulSet\",\"metadata\":{\"annotations\":{},\"name\":\"old\",\"namespace\":\"shop\"},\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Delete\"},\"replicas\":2,\"selector\":{\"matchLabels\":{\"app\":\"old\"}},\"template\":{\"metadata\":{\"labels\":{\"app\":\"old\"}},\"spec\":{\"containers\":[{\"image\":\"a\",\"name\":\"a\"}]}},\"volumeClaimTemplates\":[{\"metadata\":{\"name\":\"data\"},\"spec\":{\"accessModes\":[\"ReadWriteOnce\"],\"resources\":{\"requests\":{\"storage\":\"1Mi\"}},\"storageClassName\":\"none\"}}]}}\n"
+                      },
+                      "creationTimestamp": "<time-step-11>",
+                      "generation": 1,
+                      "name": "old",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-1>",
+                      "uid": "<uid-1>"
+                  },
+                  "spec": {
+                      "persistentVolumeClaimRetentionPolicy": {
+                          "whenDeleted": "Retain",
+                          "whenScaled": "Delete"
+                      },
+                      "podManagementPolicy": "OrderedReady",
+                      "replicas": 2,
+                      "revisionHistoryLimit": 10,
+                      "selector": {
+                          "matchLabels": {
+                              "app": "old"
+                          }
+                      },
+                      "serviceName": "",
+                      "template": {
+                          "metadata": {
+                              "labels": {
+                                  "app": "old"
+                              }
+                          },
+                          "spec": {
+                              "containers": [
+                                  {
+                                      "image": "a",
+                                      "imagePullPolicy": "Always",
+                                      "name": "a",
+                                      "resources": {},
+                                      "terminationMessagePath": "/dev/termination-log",
+                                      "terminationMessagePolicy": "File"
+                                  }
+                              ],
+                              "dnsPolicy": "ClusterFirst",
+                              "restartPolicy": "Always",
+                              "schedulerName": "default-scheduler",
+                              "securityContext": {},
+                              "terminationGracePeriodSeconds": 30
+                          }
+                      },
+                      "updateStrategy": {
+                          "rollingUpdate": {
+                              "partition": 0
+                          },
+                          "type": "RollingUpdate"
+                      },
+                      "volumeClaimTemplates": [
+                          {
+                              "apiVersion": "v1",
+                              "kind": "PersistentVolumeClaim",
+                              "metadata": {
+                                  "name": "data"
+                              },
+                              "spec": {
+                                  "accessModes": [
+                                      "ReadWriteOnce"
+                                  ],
+                                  "resources": {
+                                      "requests": {
+                                          "storage": "1Mi"
+                                      }
+                                  },
+                                  "storageClassName": "none",
+                                  "volumeMode": "Filesystem"
+                              },
+                              "status": {
+                                  "phase": "Pending"
+                              }
+                          }
+                      ]
+                  },
+                  "status": {
+                      "availableReplicas": 0,
+                      "collisionCount": 0,
+                      "currentReplicas": 1,
+                      "currentRevision": "old-77dff7dfd8",
+                      "observedGeneration": 1,
+                      "replicas": 1,
+                      "updateRevision": "old-77dff7dfd8",
+                      "updatedReplicas": 1
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
   - run: kubectl get configmap sluiceway-5b9137863dad3132 --ignore-not-found --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     stdout: |
@@ -238,14 +1165,14 @@ steps:
               "annotations": {
                   "sluiceway.dev/stack": "data.yaml"
               },
-              "creationTimestamp": "<time-step-7>",
+              "creationTimestamp": "<time-step-9>",
               "labels": {
                   "app.kubernetes.io/managed-by": "sluiceway"
               },
               "name": "sluiceway-5b9137863dad3132",
               "namespace": "default",
-              "resourceVersion": "<resource-version-1>",
-              "uid": "<uid-1>"
+              "resourceVersion": "<resource-version-14>",
+              "uid": "<uid-15>"
           }
       }
   - run: kubectl get --ignore-not-found --show-managed-fields --output=json -f <prune>
@@ -255,7 +1182,7 @@ steps:
           "apiVersion": "v1",
           "kind": "Namespace",
           "metadata": {
-              "creationTimestamp": "<time-step-7>",
+              "creationTimestamp": "<time-step-9>",
               "labels": {
                   "a": "b",
                   "kubernetes.io/metadata.name": "leaving"
@@ -273,12 +1200,12 @@ steps:
                       },
                       "manager": "kubectl",
                       "operation": "Apply",
-                      "time": "<time-step-7>"
+                      "time": "<time-step-9>"
                   }
               ],
               "name": "leaving",
-              "resourceVersion": "<resource-version-2>",
-              "uid": "<uid-2>"
+              "resourceVersion": "<resource-version-15>",
+              "uid": "<uid-16>"
           },
           "spec": {
               "finalizers": [
@@ -305,14 +1232,14 @@ steps:
                       "annotations": {
                           "sluiceway.dev/stack": "data.yaml"
                       },
-                      "creationTimestamp": "<time-step-7>",
+                      "creationTimestamp": "<time-step-9>",
                       "labels": {
                           "app.kubernetes.io/managed-by": "sluiceway"
                       },
                       "name": "sluiceway-5b9137863dad3132",
                       "namespace": "default",
-                      "resourceVersion": "<resource-version-1>",
-                      "uid": "<uid-1>"
+                      "resourceVersion": "<resource-version-14>",
+                      "uid": "<uid-15>"
                   }
               }
           ],
@@ -325,20 +1252,20 @@ steps:
     env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
     exit: 1
     stdout: |
-      diff -N -U1000000 <tmp>/LIVE-1/apps.v1.StatefulSet.shop.db <tmp>/MERGED-2/apps.v1.StatefulSet.shop.db
-      --- <tmp>/LIVE-1/apps.v1.StatefulSet.shop.db
-      +++ <tmp>/MERGED-2/apps.v1.StatefulSet.shop.db
+      diff -N -U1000000 <tmp>/LIVE-3/apps.v1.StatefulSet.shop.db <tmp>/MERGED-4/apps.v1.StatefulSet.shop.db
+      --- <tmp>/LIVE-3/apps.v1.StatefulSet.shop.db
+      +++ <tmp>/MERGED-4/apps.v1.StatefulSet.shop.db
       @@ -1,64 +1,64 @@
        apiVersion: apps/v1
        kind: StatefulSet
        metadata:
-         creationTimestamp: "<time-step-7>"
+         creationTimestamp: "<time-step-9>"
       -  generation: 1
       +  generation: 2
          name: db
          namespace: shop
-         resourceVersion: "<resource-version-3>"
-         uid: <uid-3>
+         resourceVersion: "<resource-version-13>"
+         uid: <uid-14>
        spec:
          persistentVolumeClaimRetentionPolicy:
            whenDeleted: Retain
@@ -395,9 +1322,9 @@ steps:
          replicas: 1
          updateRevision: db-6878c4b857
          updatedReplicas: 1
-      diff -N -U1000000 <tmp>/LIVE-1/v1.ConfigMap.default.sluiceway-5b9137863dad3132 <tmp>/MERGED-2/v1.ConfigMap.default.sluiceway-5b9137863dad3132
-      --- <tmp>/LIVE-1/v1.ConfigMap.default.sluiceway-5b9137863dad3132
-      +++ <tmp>/MERGED-2/v1.ConfigMap.default.sluiceway-5b9137863dad3132
+      diff -N -U1000000 <tmp>/LIVE-3/v1.ConfigMap.default.sluiceway-5b9137863dad3132 <tmp>/MERGED-4/v1.ConfigMap.default.sluiceway-5b9137863dad3132
+      --- <tmp>/LIVE-3/v1.ConfigMap.default.sluiceway-5b9137863dad3132
+      +++ <tmp>/MERGED-4/v1.ConfigMap.default.sluiceway-5b9137863dad3132
       @@ -1,17 +1,18 @@
        apiVersion: v1
        data:
@@ -410,13 +1337,13 @@ steps:
          annotations:
       +    sluiceway.dev/leaving: e6a0133634cbdc7b
            sluiceway.dev/stack: data.yaml
-         creationTimestamp: "<time-step-7>"
+         creationTimestamp: "<time-step-9>"
          labels:
            app.kubernetes.io/managed-by: sluiceway
          name: sluiceway-5b9137863dad3132
          namespace: default
-         resourceVersion: "<resource-version-1>"
-         uid: <uid-1>
+         resourceVersion: "<resource-version-14>"
+         uid: <uid-15>
   - run: kubectl get --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     stdout: |
@@ -427,7 +1354,7 @@ steps:
                   "apiVersion": "v1",
                   "kind": "PersistentVolumeClaim",
                   "metadata": {
-                      "creationTimestamp": "<time-step-7>",
+                      "creationTimestamp": "<time-step-9>",
                       "finalizers": [
                           "kubernetes.io/pvc-protection"
                       ],
@@ -448,12 +1375,12 @@ steps:
                               },
                               "manager": "kubectl",
                               "operation": "Apply",
-                              "time": "<time-step-7>"
+                              "time": "<time-step-9>"
                           }
                       ],
                       "name": "data-db-0",
                       "namespace": "shop",
-                      "resourceVersion": "<resource-version-4>",
+                      "resourceVersion": "<resource-version-3>",
                       "uid": "<uid-4>"
                   },
                   "spec": {
@@ -476,7 +1403,7 @@ steps:
                   "apiVersion": "apps/v1",
                   "kind": "StatefulSet",
                   "metadata": {
-                      "creationTimestamp": "<time-step-7>",
+                      "creationTimestamp": "<time-step-9>",
                       "generation": 1,
                       "managedFields": [
                           {
@@ -510,7 +1437,7 @@ steps:
                               },
                               "manager": "kubectl",
                               "operation": "Apply",
-                              "time": "<time-step-7>"
+                              "time": "<time-step-9>"
                           },
                           {
                               "apiVersion": "apps/v1",
@@ -529,13 +1456,13 @@ steps:
                               "manager": "kube-controller-manager",
                               "operation": "Update",
                               "subresource": "status",
-                              "time": "<time-step-7>"
+                              "time": "<time-step-9>"
                           }
                       ],
                       "name": "db",
                       "namespace": "shop",
-                      "resourceVersion": "<resource-version-3>",
-                      "uid": "<uid-3>"
+                      "resourceVersion": "<resource-version-13>",
+                      "uid": "<uid-14>"
                   },
                   "spec": {
                       "persistentVolumeClaimRetentionPolicy": {
@@ -626,7 +1553,7 @@ steps:
                       "annotations": {
                           "sluiceway.dev/stack": "data.yaml"
                       },
-                      "creationTimestamp": "<time-step-7>",
+                      "creationTimestamp": "<time-step-9>",
                       "labels": {
                           "app.kubernetes.io/managed-by": "sluiceway"
                       },
@@ -649,13 +1576,13 @@ steps:
                               },
                               "manager": "kubectl",
                               "operation": "Apply",
-                              "time": "<time-step-7>"
+                              "time": "<time-step-9>"
                           }
                       ],
                       "name": "sluiceway-5b9137863dad3132",
                       "namespace": "default",
-                      "resourceVersion": "<resource-version-1>",
-                      "uid": "<uid-1>"
+                      "resourceVersion": "<resource-version-14>",
+                      "uid": "<uid-15>"
                   }
               },
               {
@@ -692,8 +1619,8 @@ steps:
                       ],
                       "name": "kube-root-ca.crt",
                       "namespace": "shop",
-                      "resourceVersion": "<resource-version-5>",
-                      "uid": "<uid-5>"
+                      "resourceVersion": "<resource-version-2>",
+                      "uid": "<uid-2>"
                   }
               }
           ],
@@ -752,22 +1679,22 @@ steps:
                       "annotations": {
                           "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
                       },
-                      "creationTimestamp": "<time-step-7>",
+                      "creationTimestamp": "<time-step-9>",
                       "name": "kube-root-ca.crt",
                       "namespace": "leaving",
-                      "resourceVersion": "<resource-version-6>",
-                      "uid": "<uid-6>"
+                      "resourceVersion": "<resource-version-16>",
+                      "uid": "<uid-17>"
                   }
               },
               {
                   "apiVersion": "v1",
                   "kind": "Secret",
                   "metadata": {
-                      "creationTimestamp": "<time-step-9>",
+                      "creationTimestamp": "<time-step-16>",
                       "name": "by-hand",
                       "namespace": "leaving",
-                      "resourceVersion": "<resource-version-7>",
-                      "uid": "<uid-7>"
+                      "resourceVersion": "<resource-version-17>",
+                      "uid": "<uid-18>"
                   },
                   "type": "Opaque"
               },
@@ -775,11 +1702,11 @@ steps:
                   "apiVersion": "v1",
                   "kind": "ServiceAccount",
                   "metadata": {
-                      "creationTimestamp": "<time-step-7>",
+                      "creationTimestamp": "<time-step-9>",
                       "name": "default",
                       "namespace": "leaving",
-                      "resourceVersion": "<resource-version-8>",
-                      "uid": "<uid-8>"
+                      "resourceVersion": "<resource-version-18>",
+                      "uid": "<uid-19>"
                   }
               }
           ],
@@ -790,246 +1717,10 @@ steps:
       }
   - run: kubectl get PersistentVolumeClaim.v1. --namespace=shop --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: |
-      {
-          "apiVersion": "v1",
-          "items": [
-              {
-                  "apiVersion": "v1",
-                  "kind": "PersistentVolumeClaim",
-                  "metadata": {
-                      "creationTimestamp": "<time-step-7>",
-                      "finalizers": [
-                          "kubernetes.io/pvc-protection"
-                      ],
-                      "name": "data-db-0",
-                      "namespace": "shop",
-                      "resourceVersion": "<resource-version-4>",
-                      "uid": "<uid-4>"
-                  },
-                  "spec": {
-                      "accessModes": [
-                          "ReadWriteOnce"
-                      ],
-                      "resources": {
-                          "requests": {
-                              "storage": "1Mi"
-                          }
-                      },
-                      "storageClassName": "none",
-                      "volumeMode": "Filesystem"
-                  },
-                  "status": {
-                      "phase": "Pending"
-                  }
-              }
-          ],
-          "kind": "List",
-          "metadata": {
-              "resourceVersion": ""
-          }
-      }
+    stdout: *get
   - run: kubectl get Secret.v1.,ConfigMap.v1.,Service.v1.,StatefulSet.v1.apps,Deployment.v1.apps --namespace=shop --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: |
-      {
-          "apiVersion": "v1",
-          "items": [
-              {
-                  "apiVersion": "v1",
-                  "data": {
-                      "a": "b"
-                  },
-                  "kind": "ConfigMap",
-                  "metadata": {
-                      "creationTimestamp": "<time-step-7>",
-                      "name": "job",
-                      "namespace": "shop",
-                      "resourceVersion": "<resource-version-9>",
-                      "uid": "<uid-9>"
-                  }
-              },
-              {
-                  "apiVersion": "v1",
-                  "data": {
-                      "ca.crt": "<certificate-1>"
-                  },
-                  "kind": "ConfigMap",
-                  "metadata": {
-                      "annotations": {
-                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
-                      },
-                      "creationTimestamp": "<time-step-0>",
-                      "name": "kube-root-ca.crt",
-                      "namespace": "shop",
-                      "resourceVersion": "<resource-version-5>",
-                      "uid": "<uid-5>"
-                  }
-              },
-              {
-                  "apiVersion": "v1",
-                  "data": {
-                      "a": "b"
-                  },
-                  "kind": "ConfigMap",
-                  "metadata": {
-                      "creationTimestamp": "<time-step-7>",
-                      "name": "no-prune",
-                      "namespace": "shop",
-                      "resourceVersion": "<resource-version-10>",
-                      "uid": "<uid-10>"
-                  }
-              },
-              {
-                  "apiVersion": "v1",
-                  "data": {
-                      "a": "old"
-                  },
-                  "kind": "ConfigMap",
-                  "metadata": {
-                      "creationTimestamp": "<time-step-7>",
-                      "name": "qualifies",
-                      "namespace": "shop",
-                      "resourceVersion": "<resource-version-11>",
-                      "uid": "<uid-11>"
-                  }
-              },
-              {
-                  "apiVersion": "v1",
-                  "data": {
-                      "objects": "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"name\":\"deleted\"}\n"
-                  },
-                  "kind": "ConfigMap",
-                  "metadata": {
-                      "annotations": {
-                          "sluiceway.dev/stack": "deleted.yaml"
-                      },
-                      "creationTimestamp": "<time-step-7>",
-                      "labels": {
-                          "app.kubernetes.io/managed-by": "sluiceway"
-                      },
-                      "name": "sluiceway-2e4799830782cf6e",
-                      "namespace": "shop",
-                      "resourceVersion": "<resource-version-12>",
-                      "uid": "<uid-12>"
-                  }
-              },
-              {
-                  "apiVersion": "v1",
-                  "data": {
-                      "objects": "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"name\":\"job\"}\n"
-                  },
-                  "kind": "ConfigMap",
-                  "metadata": {
-                      "annotations": {
-                          "sluiceway.dev/stack": "job.yaml"
-                      },
-                      "creationTimestamp": "<time-step-7>",
-                      "labels": {
-                          "app.kubernetes.io/managed-by": "sluiceway"
-                      },
-                      "name": "sluiceway-b4ac7ccf3de4f726",
-                      "namespace": "shop",
-                      "resourceVersion": "<resource-version-13>",
-                      "uid": "<uid-13>"
-                  }
-              },
-              {
-                  "apiVersion": "apps/v1",
-                  "kind": "StatefulSet",
-                  "metadata": {
-                      "creationTimestamp": "<time-step-7>",
-                      "generation": 1,
-                      "name": "db",
-                      "namespace": "shop",
-                      "resourceVersion": "<resource-version-3>",
-                      "uid": "<uid-3>"
-                  },
-                  "spec": {
-                      "persistentVolumeClaimRetentionPolicy": {
-                          "whenDeleted": "Retain",
-                          "whenScaled": "Delete"
-                      },
-                      "podManagementPolicy": "OrderedReady",
-                      "replicas": 1,
-                      "revisionHistoryLimit": 10,
-                      "selector": {
-                          "matchLabels": {
-                              "app": "db"
-                          }
-                      },
-                      "serviceName": "",
-                      "template": {
-                          "metadata": {
-                              "labels": {
-                                  "app": "db"
-                              }
-                          },
-                          "spec": {
-                              "containers": [
-                                  {
-                                      "image": "a",
-                                      "imagePullPolicy": "Always",
-                                      "name": "a",
-                                      "resources": {},
-                                      "terminationMessagePath": "/dev/termination-log",
-                                      "terminationMessagePolicy": "File"
-                                  }
-                              ],
-                              "dnsPolicy": "ClusterFirst",
-                              "restartPolicy": "Always",
-                              "schedulerName": "default-scheduler",
-                              "securityContext": {},
-                              "terminationGracePeriodSeconds": 30
-                          }
-                      },
-                      "updateStrategy": {
-                          "rollingUpdate": {
-                              "partition": 0
-                          },
-                          "type": "RollingUpdate"
-                      },
-                      "volumeClaimTemplates": [
-                          {
-                              "apiVersion": "v1",
-                              "kind": "PersistentVolumeClaim",
-                              "metadata": {
-                                  "name": "data"
-                              },
-                              "spec": {
-                                  "accessModes": [
-                                      "ReadWriteOnce"
-                                  ],
-                                  "resources": {
-                                      "requests": {
-                                          "storage": "1Mi"
-                                      }
-                                  },
-                                  "volumeMode": "Filesystem"
-                              },
-                              "status": {
-                                  "phase": "Pending"
-                              }
-                          }
-                      ]
-                  },
-                  "status": {
-                      "availableReplicas": 0,
-                      "collisionCount": 0,
-                      "currentReplicas": 1,
-                      "currentRevision": "db-6878c4b857",
-                      "observedGeneration": 1,
-                      "replicas": 1,
-                      "updateRevision": "db-6878c4b857",
-                      "updatedReplicas": 1
-                  }
-              }
-          ],
-          "kind": "List",
-          "metadata": {
-              "resourceVersion": ""
-          }
-      }
+    stdout: *get-2
   - run: kubectl get configmap sluiceway-2e4799830782cf6e --namespace=shop --ignore-not-found --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     stdout: |
@@ -1043,33 +1734,33 @@ steps:
               "annotations": {
                   "sluiceway.dev/stack": "deleted.yaml"
               },
-              "creationTimestamp": "<time-step-7>",
+              "creationTimestamp": "<time-step-9>",
               "labels": {
                   "app.kubernetes.io/managed-by": "sluiceway"
               },
               "name": "sluiceway-2e4799830782cf6e",
               "namespace": "shop",
-              "resourceVersion": "<resource-version-12>",
-              "uid": "<uid-12>"
+              "resourceVersion": "<resource-version-9>",
+              "uid": "<uid-10>"
           }
       }
   - run: kubectl diff --server-side --namespace=shop -f <set>
     env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
     exit: 1
     stdout: |
-      diff -N -U1000000 <tmp>/LIVE-3/v1.ConfigMap.shop.deleted <tmp>/MERGED-4/v1.ConfigMap.shop.deleted
-      --- <tmp>/LIVE-3/v1.ConfigMap.shop.deleted
-      +++ <tmp>/MERGED-4/v1.ConfigMap.shop.deleted
+      diff -N -U1000000 <tmp>/LIVE-5/v1.ConfigMap.shop.deleted <tmp>/MERGED-6/v1.ConfigMap.shop.deleted
+      --- <tmp>/LIVE-5/v1.ConfigMap.shop.deleted
+      +++ <tmp>/MERGED-6/v1.ConfigMap.shop.deleted
       @@ -0,0 +1,9 @@
       +apiVersion: v1
       +data:
       +  a: b
       +kind: ConfigMap
       +metadata:
-      +  creationTimestamp: "<time-step-15>"
+      +  creationTimestamp: "<time-step-22>"
       +  name: deleted
       +  namespace: shop
-      +  uid: <uid-14>
+      +  uid: <uid-20>
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     stdout: |
@@ -1086,7 +1777,7 @@ steps:
                       "annotations": {
                           "sluiceway.dev/stack": "deleted.yaml"
                       },
-                      "creationTimestamp": "<time-step-7>",
+                      "creationTimestamp": "<time-step-9>",
                       "labels": {
                           "app.kubernetes.io/managed-by": "sluiceway"
                       },
@@ -1109,13 +1800,13 @@ steps:
                               },
                               "manager": "kubectl",
                               "operation": "Apply",
-                              "time": "<time-step-7>"
+                              "time": "<time-step-9>"
                           }
                       ],
                       "name": "sluiceway-2e4799830782cf6e",
                       "namespace": "shop",
-                      "resourceVersion": "<resource-version-12>",
-                      "uid": "<uid-12>"
+                      "resourceVersion": "<resource-version-9>",
+                      "uid": "<uid-10>"
                   }
               },
               {
@@ -1152,8 +1843,8 @@ steps:
                       ],
                       "name": "kube-root-ca.crt",
                       "namespace": "shop",
-                      "resourceVersion": "<resource-version-5>",
-                      "uid": "<uid-5>"
+                      "resourceVersion": "<resource-version-2>",
+                      "uid": "<uid-2>"
                   }
               }
           ],
@@ -1166,19 +1857,19 @@ steps:
     env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
     exit: 1
     stdout: |
-      diff -N -U1000000 <tmp>/LIVE-5/v1.ConfigMap.shop.first <tmp>/MERGED-6/v1.ConfigMap.shop.first
-      --- <tmp>/LIVE-5/v1.ConfigMap.shop.first
-      +++ <tmp>/MERGED-6/v1.ConfigMap.shop.first
+      diff -N -U1000000 <tmp>/LIVE-7/v1.ConfigMap.shop.first <tmp>/MERGED-8/v1.ConfigMap.shop.first
+      --- <tmp>/LIVE-7/v1.ConfigMap.shop.first
+      +++ <tmp>/MERGED-8/v1.ConfigMap.shop.first
       @@ -0,0 +1,9 @@
       +apiVersion: v1
       +data:
       +  a: b
       +kind: ConfigMap
       +metadata:
-      +  creationTimestamp: "<time-step-15>"
+      +  creationTimestamp: "<time-step-22>"
       +  name: first
       +  namespace: shop
-      +  uid: <uid-15>
+      +  uid: <uid-21>
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     stdout: |
@@ -1219,8 +1910,8 @@ steps:
                       ],
                       "name": "kube-root-ca.crt",
                       "namespace": "shop",
-                      "resourceVersion": "<resource-version-5>",
-                      "uid": "<uid-5>"
+                      "resourceVersion": "<resource-version-2>",
+                      "uid": "<uid-2>"
                   }
               }
           ],
@@ -1242,37 +1933,37 @@ steps:
               "annotations": {
                   "sluiceway.dev/stack": "job.yaml"
               },
-              "creationTimestamp": "<time-step-7>",
+              "creationTimestamp": "<time-step-9>",
               "labels": {
                   "app.kubernetes.io/managed-by": "sluiceway"
               },
               "name": "sluiceway-b4ac7ccf3de4f726",
               "namespace": "shop",
-              "resourceVersion": "<resource-version-13>",
-              "uid": "<uid-13>"
+              "resourceVersion": "<resource-version-10>",
+              "uid": "<uid-11>"
           }
       }
   - run: kubectl diff --server-side --namespace=shop -f <set>
     env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
     exit: 1
     stdout: |
-      diff -N -U1000000 <tmp>/LIVE-7/batch.v1.Job.shop.a <tmp>/MERGED-8/batch.v1.Job.shop.a
-      --- <tmp>/LIVE-7/batch.v1.Job.shop.a
-      +++ <tmp>/MERGED-8/batch.v1.Job.shop.a
+      diff -N -U1000000 <tmp>/LIVE-9/batch.v1.Job.shop.a <tmp>/MERGED-10/batch.v1.Job.shop.a
+      --- <tmp>/LIVE-9/batch.v1.Job.shop.a
+      +++ <tmp>/MERGED-10/batch.v1.Job.shop.a
       @@ -0,0 +1,45 @@
       +apiVersion: batch/v1
       +kind: Job
       +metadata:
-      +  creationTimestamp: "<time-step-15>"
+      +  creationTimestamp: "<time-step-22>"
       +  generation: 1
       +  labels:
-      +    batch.kubernetes.io/controller-uid: <uid-16>
+      +    batch.kubernetes.io/controller-uid: <uid-22>
       +    batch.kubernetes.io/job-name: a
-      +    controller-uid: <uid-16>
+      +    controller-uid: <uid-22>
       +    job-name: a
       +  name: a
       +  namespace: shop
-      +  uid: <uid-16>
+      +  uid: <uid-22>
       +spec:
       +  backoffLimit: 6
       +  completionMode: NonIndexed
@@ -1282,14 +1973,14 @@ steps:
       +  podReplacementPolicy: TerminatingOrFailed
       +  selector:
       +    matchLabels:
-      +      batch.kubernetes.io/controller-uid: <uid-16>
+      +      batch.kubernetes.io/controller-uid: <uid-22>
       +  suspend: false
       +  template:
       +    metadata:
       +      labels:
-      +        batch.kubernetes.io/controller-uid: <uid-16>
+      +        batch.kubernetes.io/controller-uid: <uid-22>
       +        batch.kubernetes.io/job-name: a
-      +        controller-uid: <uid-16>
+      +        controller-uid: <uid-22>
       +        job-name: a
       +    spec:
       +      containers:
@@ -1305,9 +1996,9 @@ steps:
       +      securityContext: {}
       +      terminationGracePeriodSeconds: 30
       +status: {}
-      diff -N -U1000000 <tmp>/LIVE-7/v1.ConfigMap.shop.sluiceway-b4ac7ccf3de4f726 <tmp>/MERGED-8/v1.ConfigMap.shop.sluiceway-b4ac7ccf3de4f726
-      --- <tmp>/LIVE-7/v1.ConfigMap.shop.sluiceway-b4ac7ccf3de4f726
-      +++ <tmp>/MERGED-8/v1.ConfigMap.shop.sluiceway-b4ac7ccf3de4f726
+      diff -N -U1000000 <tmp>/LIVE-9/v1.ConfigMap.shop.sluiceway-b4ac7ccf3de4f726 <tmp>/MERGED-10/v1.ConfigMap.shop.sluiceway-b4ac7ccf3de4f726
+      --- <tmp>/LIVE-9/v1.ConfigMap.shop.sluiceway-b4ac7ccf3de4f726
+      +++ <tmp>/MERGED-10/v1.ConfigMap.shop.sluiceway-b4ac7ccf3de4f726
       @@ -1,15 +1,16 @@
        apiVersion: v1
        data:
@@ -1318,13 +2009,13 @@ steps:
        metadata:
          annotations:
            sluiceway.dev/stack: job.yaml
-         creationTimestamp: "<time-step-7>"
+         creationTimestamp: "<time-step-9>"
          labels:
            app.kubernetes.io/managed-by: sluiceway
          name: sluiceway-b4ac7ccf3de4f726
          namespace: shop
-         resourceVersion: "<resource-version-13>"
-         uid: <uid-13>
+         resourceVersion: "<resource-version-10>"
+         uid: <uid-11>
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     stdout: |
@@ -1338,7 +2029,7 @@ steps:
                   },
                   "kind": "ConfigMap",
                   "metadata": {
-                      "creationTimestamp": "<time-step-7>",
+                      "creationTimestamp": "<time-step-9>",
                       "managedFields": [
                           {
                               "apiVersion": "v1",
@@ -1350,13 +2041,13 @@ steps:
                               },
                               "manager": "kubectl",
                               "operation": "Apply",
-                              "time": "<time-step-7>"
+                              "time": "<time-step-9>"
                           }
                       ],
                       "name": "job",
                       "namespace": "shop",
-                      "resourceVersion": "<resource-version-9>",
-                      "uid": "<uid-9>"
+                      "resourceVersion": "<resource-version-6>",
+                      "uid": "<uid-7>"
                   }
               },
               {
@@ -1369,7 +2060,7 @@ steps:
                       "annotations": {
                           "sluiceway.dev/stack": "job.yaml"
                       },
-                      "creationTimestamp": "<time-step-7>",
+                      "creationTimestamp": "<time-step-9>",
                       "labels": {
                           "app.kubernetes.io/managed-by": "sluiceway"
                       },
@@ -1392,202 +2083,12 @@ steps:
                               },
                               "manager": "kubectl",
                               "operation": "Apply",
-                              "time": "<time-step-7>"
+                              "time": "<time-step-9>"
                           }
                       ],
                       "name": "sluiceway-b4ac7ccf3de4f726",
                       "namespace": "shop",
-                      "resourceVersion": "<resource-version-13>",
-                      "uid": "<uid-13>"
-                  }
-              },
-              {
-                  "apiVersion": "v1",
-                  "data": {
-                      "ca.crt": "<certificate-1>"
-                  },
-                  "kind": "ConfigMap",
-                  "metadata": {
-                      "annotations": {
-                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
-                      },
-                      "creationTimestamp": "<time-step-0>",
-                      "managedFields": [
-                          {
-                              "apiVersion": "v1",
-                              "fieldsType": "FieldsV1",
-                              "fieldsV1": {
-                                  "f:data": {
-                                      ".": {},
-                                      "f:ca.crt": {}
-                                  },
-                                  "f:metadata": {
-                                      "f:annotations": {
-                                          ".": {},
-                                          "f:kubernetes.io/description": {}
-                                      }
-                                  }
-                              },
-                              "manager": "kube-controller-manager",
-                              "operation": "Update",
-                              "time": "<time-step-0>"
-                          }
-                      ],
-                      "name": "kube-root-ca.crt",
-                      "namespace": "shop",
-                      "resourceVersion": "<resource-version-5>",
-                      "uid": "<uid-5>"
-                  }
-              }
-          ],
-          "kind": "List",
-          "metadata": {
-              "resourceVersion": ""
-          }
-      }
-  - run: kubectl diff --server-side --namespace=shop -f <set>
-    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
-    exit: 1
-    stdout: |
-      diff -N -U1000000 <tmp>/LIVE-9/v1.ConfigMap.shop.new <tmp>/MERGED-10/v1.ConfigMap.shop.new
-      --- <tmp>/LIVE-9/v1.ConfigMap.shop.new
-      +++ <tmp>/MERGED-10/v1.ConfigMap.shop.new
-      @@ -0,0 +1,7 @@
-      +apiVersion: v1
-      +kind: ConfigMap
-      +metadata:
-      +  creationTimestamp: "<time-step-15>"
-      +  name: new
-      +  namespace: shop
-      +  uid: <uid-17>
-  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: |
-      {
-          "apiVersion": "v1",
-          "items": [
-              {
-                  "apiVersion": "v1",
-                  "data": {
-                      "a": "b"
-                  },
-                  "kind": "ConfigMap",
-                  "metadata": {
-                      "creationTimestamp": "<time-step-7>",
-                      "managedFields": [
-                          {
-                              "apiVersion": "v1",
-                              "fieldsType": "FieldsV1",
-                              "fieldsV1": {
-                                  "f:data": {
-                                      "f:a": {}
-                                  }
-                              },
-                              "manager": "kubectl",
-                              "operation": "Apply",
-                              "time": "<time-step-7>"
-                          }
-                      ],
-                      "name": "no-prune",
-                      "namespace": "shop",
                       "resourceVersion": "<resource-version-10>",
-                      "uid": "<uid-10>"
-                  }
-              },
-              {
-                  "apiVersion": "v1",
-                  "data": {
-                      "ca.crt": "<certificate-1>"
-                  },
-                  "kind": "ConfigMap",
-                  "metadata": {
-                      "annotations": {
-                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
-                      },
-                      "creationTimestamp": "<time-step-0>",
-                      "managedFields": [
-                          {
-                              "apiVersion": "v1",
-                              "fieldsType": "FieldsV1",
-                              "fieldsV1": {
-                                  "f:data": {
-                                      ".": {},
-                                      "f:ca.crt": {}
-                                  },
-                                  "f:metadata": {
-                                      "f:annotations": {
-                                          ".": {},
-                                          "f:kubernetes.io/description": {}
-                                      }
-                                  }
-                              },
-                              "manager": "kube-controller-manager",
-                              "operation": "Update",
-                              "time": "<time-step-0>"
-                          }
-                      ],
-                      "name": "kube-root-ca.crt",
-                      "namespace": "shop",
-                      "resourceVersion": "<resource-version-5>",
-                      "uid": "<uid-5>"
-                  }
-              }
-          ],
-          "kind": "List",
-          "metadata": {
-              "resourceVersion": ""
-          }
-      }
-  - run: kubectl diff --server-side --namespace=shop -f <set>
-    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
-    exit: 1
-    stdout: |
-      diff -N -U1000000 <tmp>/LIVE-11/v1.ConfigMap.shop.qualifies <tmp>/MERGED-12/v1.ConfigMap.shop.qualifies
-      --- <tmp>/LIVE-11/v1.ConfigMap.shop.qualifies
-      +++ <tmp>/MERGED-12/v1.ConfigMap.shop.qualifies
-      @@ -1,10 +1,10 @@
-       apiVersion: v1
-       data:
-      -  a: old
-      +  a: new
-       kind: ConfigMap
-       metadata:
-         creationTimestamp: "<time-step-7>"
-         name: qualifies
-         namespace: shop
-         resourceVersion: "<resource-version-11>"
-         uid: <uid-11>
-  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: |
-      {
-          "apiVersion": "v1",
-          "items": [
-              {
-                  "apiVersion": "v1",
-                  "data": {
-                      "a": "old"
-                  },
-                  "kind": "ConfigMap",
-                  "metadata": {
-                      "creationTimestamp": "<time-step-7>",
-                      "managedFields": [
-                          {
-                              "apiVersion": "v1",
-                              "fieldsType": "FieldsV1",
-                              "fieldsV1": {
-                                  "f:data": {
-                                      "f:a": {}
-                                  }
-                              },
-                              "manager": "kubectl",
-                              "operation": "Apply",
-                              "time": "<time-step-7>"
-                          }
-                      ],
-                      "name": "qualifies",
-                      "namespace": "shop",
-                      "resourceVersion": "<resource-version-11>",
                       "uid": "<uid-11>"
                   }
               },
@@ -1625,8 +2126,324 @@ steps:
                       ],
                       "name": "kube-root-ca.crt",
                       "namespace": "shop",
-                      "resourceVersion": "<resource-version-5>",
-                      "uid": "<uid-5>"
+                      "resourceVersion": "<resource-version-2>",
+                      "uid": "<uid-2>"
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
+  - run: kubectl diff --server-side --namespace=shop -f <set>
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 1
+    stdout: |
+      diff -N -U1000000 <tmp>/LIVE-11/v1.ConfigMap.shop.new <tmp>/MERGED-12/v1.ConfigMap.shop.new
+      --- <tmp>/LIVE-11/v1.ConfigMap.shop.new
+      +++ <tmp>/MERGED-12/v1.ConfigMap.shop.new
+      @@ -0,0 +1,7 @@
+      +apiVersion: v1
+      +kind: ConfigMap
+      +metadata:
+      +  creationTimestamp: "<time-step-22>"
+      +  name: new
+      +  namespace: shop
+      +  uid: <uid-23>
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "a": "b"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-9>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      "f:a": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-9>"
+                          }
+                      ],
+                      "name": "no-prune",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-7>",
+                      "uid": "<uid-8>"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "ca.crt": "<certificate-1>"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
+                      },
+                      "creationTimestamp": "<time-step-0>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:ca.crt": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubernetes.io/description": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "time": "<time-step-0>"
+                          }
+                      ],
+                      "name": "kube-root-ca.crt",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-2>",
+                      "uid": "<uid-2>"
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
+  - run: kubectl diff --server-side --namespace=shop -f <set>
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 1
+    stdout: |
+      diff -N -U1000000 <tmp>/LIVE-13/v1.ConfigMap.shop.qualifies <tmp>/MERGED-14/v1.ConfigMap.shop.qualifies
+      --- <tmp>/LIVE-13/v1.ConfigMap.shop.qualifies
+      +++ <tmp>/MERGED-14/v1.ConfigMap.shop.qualifies
+      @@ -1,10 +1,10 @@
+       apiVersion: v1
+       data:
+      -  a: old
+      +  a: new
+       kind: ConfigMap
+       metadata:
+         creationTimestamp: "<time-step-9>"
+         name: qualifies
+         namespace: shop
+         resourceVersion: "<resource-version-8>"
+         uid: <uid-9>
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "a": "old"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-9>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      "f:a": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-9>"
+                          }
+                      ],
+                      "name": "qualifies",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-8>",
+                      "uid": "<uid-9>"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "ca.crt": "<certificate-1>"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
+                      },
+                      "creationTimestamp": "<time-step-0>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:ca.crt": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubernetes.io/description": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "time": "<time-step-0>"
+                          }
+                      ],
+                      "name": "kube-root-ca.crt",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-2>",
+                      "uid": "<uid-2>"
+                  }
+              }
+          ],
+          "kind": "List",
+          "metadata": {
+              "resourceVersion": ""
+          }
+      }
+  - run: kubectl diff --server-side --namespace=shop -f <set>
+    env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
+    exit: 1
+    stdout: |
+      diff -N -U1000000 <tmp>/LIVE-15/v1.ConfigMap.shop.takeover <tmp>/MERGED-16/v1.ConfigMap.shop.takeover
+      --- <tmp>/LIVE-15/v1.ConfigMap.shop.takeover
+      +++ <tmp>/MERGED-16/v1.ConfigMap.shop.takeover
+      @@ -1,10 +1,10 @@
+       apiVersion: v1
+       data:
+      -  a: old
+      +  a: new
+       kind: ConfigMap
+       metadata:
+         creationTimestamp: "<time-step-9>"
+         name: takeover
+         namespace: shop
+         resourceVersion: "<resource-version-11>"
+         uid: <uid-12>
+  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
+    env: {KUBERC: 'off', TMPDIR: <tmp>}
+    stdout: |
+      {
+          "apiVersion": "v1",
+          "items": [
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "a": "old"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-9>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      "f:a": {}
+                                  }
+                              },
+                              "manager": "kubectl",
+                              "operation": "Apply",
+                              "time": "<time-step-9>"
+                          }
+                      ],
+                      "name": "takeover",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-11>",
+                      "uid": "<uid-12>"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "a": "b"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "creationTimestamp": "<time-step-13>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:a": {}
+                                  }
+                              },
+                              "manager": "kubectl-create",
+                              "operation": "Update",
+                              "time": "<time-step-13>"
+                          }
+                      ],
+                      "name": "theirs",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-12>",
+                      "uid": "<uid-13>"
+                  }
+              },
+              {
+                  "apiVersion": "v1",
+                  "data": {
+                      "ca.crt": "<certificate-1>"
+                  },
+                  "kind": "ConfigMap",
+                  "metadata": {
+                      "annotations": {
+                          "kubernetes.io/description": "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."
+                      },
+                      "creationTimestamp": "<time-step-0>",
+                      "managedFields": [
+                          {
+                              "apiVersion": "v1",
+                              "fieldsType": "FieldsV1",
+                              "fieldsV1": {
+                                  "f:data": {
+                                      ".": {},
+                                      "f:ca.crt": {}
+                                  },
+                                  "f:metadata": {
+                                      "f:annotations": {
+                                          ".": {},
+                                          "f:kubernetes.io/description": {}
+                                      }
+                                  }
+                              },
+                              "manager": "kube-controller-manager",
+                              "operation": "Update",
+                              "time": "<time-step-0>"
+                          }
+                      ],
+                      "name": "kube-root-ca.crt",
+                      "namespace": "shop",
+                      "resourceVersion": "<resource-version-2>",
+                      "uid": "<uid-2>"
                   }
               }
           ],

@@ -5,6 +5,7 @@ Everything comes from the preview's own readings, except for what a delete takes
 
 from collections.abc import Mapping, Sequence
 
+from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.listings import KubectlReader
 from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing
 from sluiceway.adapters.kubectl.ownership.drift import OwnershipReport
@@ -22,7 +23,11 @@ _CREATES_NEED_PRUNE_NOTE = (
 
 
 def collect_facts(
-    saved: SavedSet, pairing: Pairing, ownership: OwnershipReport
+    saved: SavedSet,
+    pairing: Pairing,
+    ownership: OwnershipReport,
+    removals: Removals,
+    taken_over: Sequence[LiveObject],
 ) -> tuple[Facts | None, list[str]]:
     """Return the facts if a rule needs them, and notes on what is unknown."""
     workplace = saved.kubectl.workplace
@@ -48,7 +53,8 @@ def collect_facts(
         is_first_deploy,
         code_types=sorted_unique(code_types),
         overwritten=sorted_unique([*overwritten, *perhaps_deleted]),
-        collateral=_find_collateral(saved, changed_pairs),
+        collateral=_find_collateral(saved, changed_pairs, removals),
+        taken_over=sorted_unique(live.address for live in taken_over),
     )
     needs_note = perhaps_deleted and workplace.stack.rules.auto_deploy
     return facts, [_CREATES_NEED_PRUNE_NOTE] if needs_note else []
@@ -65,16 +71,29 @@ def _is_first_deploy(saved: SavedSet, pairing: Pairing) -> bool:
 
 
 def _find_collateral(
-    saved: SavedSet, changed_pairs: Sequence[Pair]
+    saved: SavedSet, changed_pairs: Sequence[Pair], removals: Removals
 ) -> Mapping[str, tuple[Collateral, ...] | None]:
     deleted = {live.address: live for live in saved.deletes}
     updated = {}
     for pair in changed_pairs:
-        if pair.live is None or pair.diff is None:
+        if pair.live is None:
             continue
-        if pair.diff.is_replace:
+        if pair.is_replaced:
             deleted[pair.address] = pair.live
         elif is_stateful_set(pair.live):
-            _, merged_tree = pair.diff.full_trees()
-            updated[pair.address] = (pair.live, LiveObject(merged_tree))
+            updated[pair.address] = (pair.live, _predict_object(pair, pair.live, removals))
     return find_collateral(KubectlReader(saved.kubectl), deleted, updated)
+
+
+def _predict_object(pair: Pair, live: LiveObject, removals: Removals) -> LiveObject:
+    """Return the whole object after the deploy.
+
+    The diff lacks what an object loses because it was applied client-side, such as its replicas.
+    """
+    if pair.address in removals.trees:
+        _, tree = removals.trees[pair.address]
+    elif pair.diff:
+        _, tree = pair.diff.full_trees()
+    else:
+        tree = live.tree
+    return LiveObject(tree)

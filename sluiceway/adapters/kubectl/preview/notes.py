@@ -22,6 +22,8 @@ class Upkeep(NamedTuple):
 
     is_needed: bool
     notes: list[str]
+    taken_over: list[LiveObject]
+    """The objects that a deploy takes over without changing them."""
 
 
 class WorkloadStatus(NamedTuple):
@@ -103,7 +105,8 @@ def assess_upkeep(
     # A deploy does the upkeep right away, including some that is not worth a note.
     if is_deploy:
         shares_fields = any(without_shared_fields(live, target.manager) for live in pairing.live)
-        return Upkeep(lacks_ownership or inventory_differs or shares_fields, notes)
+        is_needed = lacks_ownership or inventory_differs or shares_fields
+        return Upkeep(is_needed, notes, leftovers.taken_over)
 
     for note in format_grouped_notes(leftovers.fixed_by_deploy):
         notes.append(f"{note}; {deploy_phrase} fixes that")
@@ -112,7 +115,7 @@ def assess_upkeep(
     )
     if is_inventory_outdated and not ownership.changes:
         notes.append(f"the stack's inventory is out of date: {deploy_phrase} updates it")
-    return Upkeep(lacks_ownership or is_inventory_outdated, notes)
+    return Upkeep(lacks_ownership or is_inventory_outdated, notes, leftovers.taken_over)
 
 
 def assess_workloads(saved: SavedSet, pairing: Pairing, *, is_deploy: bool) -> WorkloadStatus:

@@ -81,7 +81,7 @@ def _preview_set(saved: SavedSet, *, keep: bool) -> Preview:
 
     upkeep = assess_upkeep(saved, pairing, ownership, is_deploy=keep)
     workloads = assess_workloads(saved, pairing, is_deploy=keep)
-    facts, fact_notes = collect_facts(saved, pairing, ownership)
+    facts, fact_notes = collect_facts(saved, pairing, ownership, removals, upkeep.taken_over)
     notes = [*workloads.notes, *collect_notes(saved, pairing), *removals.notes, *upkeep.notes]
     seal_inputs = collect_seal_inputs(saved, pairing, changes)
     return Preview(
