@@ -66,6 +66,7 @@ nav:
       - how-to/stacks.md
       - how-to/takeover.md
       - how-to/pipelines.md
+      - how-to/rules.md
       - waiting.md
       - dashboard.md
       - pull-requests.md
