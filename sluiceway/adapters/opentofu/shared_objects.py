@@ -63,7 +63,7 @@ def index_objects(workplace: Workplace) -> dict[str, str]:
     accounts = sorted_unique(account for arn in arns for account in arn[4:5] if account.isdigit())
     place = (workplace.stack.env_files, accounts)
 
-    resources = {}
+    resources: dict[str, str] = {}
     for resource, attributes in objects:
         object_type = as_string(resource.get("type"))
         evidence: list[Any] = [attributes[name] for name in _GLOBAL_NAMES if attributes.get(name)]
