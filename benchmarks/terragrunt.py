@@ -18,7 +18,6 @@ from timing import Run, compare
 from recorder import tools
 
 EXAMPLE = Path(__file__).parents[1] / "examples" / "terragrunt-basic"
-ALLOWED_RATIO = 3.0
 
 
 def main() -> None:
@@ -63,10 +62,10 @@ def _compare(root: Path, parallelism: int, rounds: int) -> None:
     preview = Run("preview", argv, environment, root)
 
     run_all("apply").take()
-    compare("in sync: preview against run --all plan", preview, run_all("plan"), rounds, ALLOWED_RATIO)
+    compare("in sync: preview against run --all plan", preview, run_all("plan"), rounds)
     included = root / "root.hcl"
     included.write_text(included.read_text().replace('"shop"', '"sales"'))
-    compare("all pending: preview against run --all plan", preview, run_all("plan"), rounds, ALLOWED_RATIO)
+    compare("all pending: preview against run --all plan", preview, run_all("plan"), rounds)
 
 
 if __name__ == "__main__":

@@ -95,6 +95,17 @@ _FORWARD = """\
     TF_DATA_DIR=$SLUICEWAY_DATA_DIR exec {program} "$@"\
 """
 
+# Each start of Terragrunt runs `tofu -version` to choose a default tool, which the stand-in makes
+# pointless. This script comes first on PATH, and saves a third of the start.
+_SHORTCUT = """\
+#!/bin/sh
+[ "$*" != -version ] || [ -n "$TG_CTX_HOOK_NAME" ] || exit 0
+PATH=${PATH#*:} exec tofu "$@"
+"""
+
+GO_TUNING = {"GOGC": "400"}
+"""Shortens the start of a Go program. A provider would need too much memory with it."""
+
 # After a line of code, HCL prints the values that it uses.
 _VALUE_LINE = re.compile(r"(?:with | {5})\S+ (?:as|set to) ")
 _TOOL_VERSION = re.compile(r"^(OpenTofu|Terraform) v(\S+)", re.MULTILINE)
@@ -191,6 +202,8 @@ class Terragrunt:
 
     unit_directory: Path
     scratch: Path
+    search_path: str
+    """The value of ``PATH`` in the stack's environment."""
 
     @property
     def download_directory(self) -> Path:
@@ -259,6 +272,7 @@ class Terragrunt:
     ) -> Mapping[str, Any]:
         """Run a command that answers in ``file``. On stdout, hooks and ``run_cmd`` print too."""
         command = replace(self._build(arguments), appended=(file,), tried=quiet, sieve=_make_sieve)
+        command = self._speed_up(command)
         outcome = runner.run(command)
         file.unlink(missing_ok=True)
 
@@ -269,6 +283,16 @@ class Terragrunt:
             raise StepFailed(reason or fallback)
         answer = load_object(outcome.stdout.rpartition(APPENDED_FILE_MARKER)[2], action)
         return {**answer, "is_replayed": outcome.replayed}
+
+    def _speed_up(self, command: Command) -> Command:
+        command = replace(command, tuning={**command.tuning, **GO_TUNING})
+        if not self.search_path or ":" in str(self.scratch):
+            return command
+        shortcut = self.scratch / "bin" / "tofu"
+        shortcut.parent.mkdir(exist_ok=True)
+        _write_script(shortcut, _SHORTCUT)
+        tuning = {**command.tuning, "PATH": f"{shortcut.parent}:{self.search_path}"}
+        return replace(command, without=(*command.without, "PATH"), tuning=tuning)
 
     def _build(self, arguments: tuple[str, ...]) -> Command:
         command = _build(arguments, self.unit_directory)
@@ -287,9 +311,12 @@ class Terragrunt:
             version=shlex.quote(version),
             action=action,
         )
-        file = self.scratch / "tool"
-        file.write_text(text, "utf-8")
-        file.chmod(0o700)
+        _write_script(self.scratch / "tool", text)
+
+
+def _write_script(file: Path, text: str) -> None:
+    file.write_text(text, "utf-8")
+    file.chmod(0o700)
 
 
 def _build(arguments: tuple[str, ...], directory: Path) -> Command:

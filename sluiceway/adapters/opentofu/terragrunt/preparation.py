@@ -47,7 +47,7 @@ _CREDENTIAL_SETTINGS = (
     "TERRAGRUNT_IAM_ROLE",
 )  # fmt: skip
 # What we, the shell or Python set on the way to `capture`.
-_INCIDENTAL_VARIABLES = ("TG_", "PWD", "OLDPWD", "SHLVL", "_", "LC_CTYPE")
+_INCIDENTAL_VARIABLES = ("TG_", "PWD", "OLDPWD", "SHLVL", "_", "LC_CTYPE", "PATH", "GOGC")
 
 _scratch_numbers = itertools.count(1)
 
@@ -239,7 +239,7 @@ def _set_up_terragrunt(
         raise TypeError("the stack was not prepared")
     # The directory lasts for the job, because other units link to the providers in it.
     scratch = real_path(workplace.built) / f"unit-{next(_scratch_numbers)}"
-    terragrunt = Terragrunt(files.directory, scratch)
+    terragrunt = Terragrunt(files.directory, scratch, workplace.environment.get("PATH", ""))
     terragrunt.provide(answers)
     return terragrunt
 

@@ -10,6 +10,7 @@ from pathlib import Path
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.opentofu.commands import ALLOWED_CLI_ARGS
 from sluiceway.adapters.opentofu.terragrunt.commands import (
+    GO_TUNING,
     Answer,
     Program,
     Terragrunt,
@@ -122,12 +123,13 @@ class UnitRunner:
             variables.setdefault(name, self._environment.get(name, ""))
             _append(variables, name, flags)
 
+        tuning = GO_TUNING if subcommand in ("init", "state") else {}
         # As `tuning` with the user's values removed, the variables apply but are not recorded.
         return replace(
             self._name_private_paths(command),
             argv=(unit.program.path, *command.argv[1:]),
             without=(*command.without, *variables),
-            tuning={**variables, **command.tuning},
+            tuning={**tuning, **variables, **command.tuning},
         )
 
     def _run_through_terragrunt(self, command: Command) -> Outcome:
