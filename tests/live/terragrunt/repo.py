@@ -66,7 +66,7 @@ class UnitsRepo(TofuRepo):
 
     def deployed_input(self, unit: str) -> str:
         state = json.loads((self.root / "states" / f"{unit}.tfstate").read_text())
-        return str(state["resources"][0]["instances"][0]["attributes"]["input"]["value"])
+        return str(state["resources"][-1]["instances"][0]["attributes"]["input"]["value"])
 
     def _read_checkout(self) -> dict[str, bytes | None]:
         paths = [path for path in self.root.rglob("*") if path.name != "states" and ".tfstate" not in path.name]

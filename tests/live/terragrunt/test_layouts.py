@@ -1,5 +1,6 @@
 """Other ways to lay out units, and units beside root modules."""
 
+import json
 import subprocess
 
 import pytest
@@ -59,3 +60,15 @@ def test_drift_set_and_secret_outputs_work_as_for_a_root_module(repo: UnitsRepo)
     repo.write("reader/main.tf", f'terraform {{\nbackend "local" {{ path = "{state}" }}\n}}')
     repo.configure(unit | {"destroy": True}, repo.stack("reader"))
     assert repo.preview(NETWORK).row["reason"]["detail"] == "state-shared"
+
+
+def test_dependency_that_is_no_stack_and_credentials_from_terragrunt(repo: UnitsRepo) -> None:
+    repo.deploy_all(NETWORK)
+    repo.configure({"path": DATABASE, "tool": "terragrunt"})
+    repo.append(MODULE, PROVIDERS + item("db"))
+    # The provider can't work without this variable, which now only Terragrunt supplies.
+    variables = json.dumps({"envs": {"SHELF_DIR": repo.environment.pop("SHELF_DIR")}})
+    repo.environment["TG_AUTH_PROVIDER_CMD"] = str(repo.program("login", f"echo '{variables}'"))
+
+    repo.put_out(stack=DATABASE)
+    assert (repo.deployed_input("database"), list(repo.items())) == ("shop: database in network-1", ["db"])
