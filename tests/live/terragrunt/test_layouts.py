@@ -72,3 +72,15 @@ def test_dependency_that_is_no_stack_and_credentials_from_terragrunt(repo: Units
 
     repo.put_out(stack=DATABASE)
     assert (repo.deployed_input("database"), list(repo.items())) == ("shop: database in network-1", ["db"])
+
+
+def test_renamed_unit_is_not_destroyed(repo: UnitsRepo) -> None:
+    repo.deploy_all(NETWORK)
+    repo.write("live/renamed/terragrunt.hcl", (repo.root / NETWORK / "terragrunt.hcl").read_bytes())
+    repo.write("states/renamed.tfstate", (repo.root / "states/network.tfstate").read_bytes())
+    repo.configure(
+        {"path": NETWORK, "tool": "terragrunt", "destroy": True}, {"path": "live/renamed", "tool": "terragrunt"}
+    )
+
+    row = repo.preview(NETWORK).row
+    assert (row.get("hash"), row["reason"]["names"]) == (None, {"stack": "live/renamed"})

@@ -35,6 +35,8 @@ class Source:
     indirect_answers: tuple[Answer, ...] = ()
     """What Terragrunt asks for when it evaluates this unit as a dependency."""
     is_declared: bool = True
+    objects: frozenset[tuple[str, str]] = field(default=frozenset(), repr=False)
+    """The type and the id of each object in its state."""
 
 
 @dataclass(slots=True)

@@ -26,7 +26,11 @@ from sluiceway.adapters.opentofu.terragrunt.commands import (
 from sluiceway.adapters.opentofu.terragrunt.dependencies import Source, Sources
 from sluiceway.adapters.opentofu.terragrunt.files import UnitFiles, find_config
 from sluiceway.adapters.opentofu.terragrunt.rendered import Rendered, needs_rendering
-from sluiceway.adapters.opentofu.terragrunt.states import register_state, require_lasting_state
+from sluiceway.adapters.opentofu.terragrunt.states import (
+    list_objects,
+    register_state,
+    require_lasting_state,
+)
 from sluiceway.adapters.opentofu.terragrunt.unit import Unit
 from sluiceway.adapters.opentofu.tools import TERRAGRUNT
 from sluiceway.model.reasons import Reason
@@ -93,6 +97,7 @@ def read_source(workplace: Workplace) -> Source:
             unit.relative_directory, as_mapping(state.get("outputs")), has_plain_backend
         )
         source = Source(workplace.stack, outputs, answer, () if has_plain_backend else unit.answers)
+        source = replace(source, objects=list_objects(state))
 
     workplace.job_cache["source", workplace.stack.id] = source
     return source

@@ -1,10 +1,13 @@
 """Checks where a unit's state is: outside the working copy, and not that of another stack."""
 
 import shutil
+from collections.abc import Mapping
 from pathlib import Path
+from typing import Any
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
+from sluiceway.adapters.json_trees import as_list, as_mapping, get_child
 from sluiceway.adapters.opentofu.code.backends import (
     describe_state_location,
     get_workspace,
@@ -16,9 +19,12 @@ from sluiceway.adapters.opentofu.code.shared_states import (
     find_state,
     identify_state,
 )
+from sluiceway.adapters.opentofu.terragrunt.dependencies import Source
 from sluiceway.adapters.opentofu.terragrunt.unit import Unit
-from sluiceway.adapters.opentofu.tools import TOOLS
+from sluiceway.adapters.opentofu.tools import TERRAGRUNT, TOOLS
 from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
+from sluiceway.model.settings import Outputs
 from sluiceway.repo_files import real_path
 
 _UNSAVED_STATE = "errored.tfstate"
@@ -73,6 +79,35 @@ def require_own_state(workplace: Workplace) -> None:
     if sharing_ids:
         next_step = "Give each its own state, for example with path_relative_to_include()."
         raise StepFailed(explain_shared_state(stack, sharing_ids, next_step))
+
+
+def list_objects(state: Mapping[str, Any]) -> frozenset[tuple[str, str]]:
+    objects = set()
+    for resource in map(as_mapping, as_list(state.get("resources"))):
+        for instance in as_list(resource.get("instances")):
+            object_id = get_child(get_child(instance, "attributes"), "id")
+            if resource.get("mode") == "managed":
+                objects.add((str(resource.get("type")), str(object_id or resource.get("name"))))
+    return frozenset(objects)
+
+
+def require_no_copied_state(workplace: Workplace, own: Source) -> None:
+    """Refuse a destroy if a living unit has a copy of the state, as it has after a rename."""
+    for other in workplace.neighbours:
+        if other.tool != TERRAGRUNT or other.destroy:
+            continue
+        outputs = workplace.outputs_of(other)
+        # A copy keeps the lineage. Without that, equal ids may belong to different accounts.
+        is_copy = isinstance(outputs, Outputs) and outputs.seal_key == own.outputs.seal_key
+        if isinstance(outputs, Failure):
+            what = f"The state of {other.id} can't be read, and may have the same objects"
+            next_step = f"Destroy it in a job in which `sluiceway preview {other.id}` works."
+        elif is_copy and own.objects & workplace.job_cache["source", other.id].objects:
+            what = f"{other.id} has a copy of this unit's state, with objects that it would delete"
+            next_step = "If the unit was renamed, remove its old entry instead."
+        else:
+            continue
+        raise StepFailed(Reason("preparation-failed", what, next_step, names={"stack": other.id}))
 
 
 def rescue_unsaved_state(workplace: Workplace, unit: Unit) -> tuple[str, ...]:

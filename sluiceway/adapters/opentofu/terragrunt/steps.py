@@ -14,6 +14,7 @@ from sluiceway.adapters.opentofu.code.shared_states import require_unused_state
 from sluiceway.adapters.opentofu.terragrunt.approval import digest_originals
 from sluiceway.adapters.opentofu.terragrunt.preparation import prepare, read_source
 from sluiceway.adapters.opentofu.terragrunt.states import (
+    require_no_copied_state,
     require_own_state,
     rescue_unsaved_state,
 )
@@ -45,9 +46,12 @@ def preview_destroy(workplace: Workplace, *, keep: bool) -> Preview:
                 return Preview(Diff(workplace.stack.id), is_free_of_drift=True)
         raise
 
+    # Reading other stacks may use up this one's time limit, so its own commands come first.
+    own = read_source(workplace)
     result = _run(workplace, unit, lambda adapter, copy: adapter.preview_destroy(copy, keep=keep))
     if result.diff.changes:
         require_unused_state(workplace, (*TOOLS, TERRAGRUNT))
+        require_no_copied_state(workplace, own)
     if keep:
         _keep_for_deploy(workplace, unit)
     return result
