@@ -4,7 +4,7 @@ description: Three units go from nothing to deployed. A unit waits while an outp
 repository: octo-org/shop
 cluster: none
 versions: {terragrunt: v1.0.6}
-digest: sha256:e1ebd83baee2aec176eb63795db85efcf12a3db495f27abdf8b2d554d6bf3366
+digest: sha256:f396754466306df31703bbb627c965f1f0a2173ad00bc279fba3f73f70b728a6
 scenario_digest: sha256:a3192fd2863daf5b588142058c4a77b5
 steps:
 - preview: preview
@@ -430,6 +430,10 @@ steps:
     in: <root>/live/database
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: *init-2
+  - run: terraform state pull
+    in: <root>/live/database
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *state-2
   - run: terraform plan -input=false -no-color -json -destroy -refresh=true -lock-timeout=60s -out=<plan-refreshed>
     in: <root>/live/database
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -468,6 +472,20 @@ steps:
 
 
       Terraform has been successfully initialized!
+  - run: terraform state pull
+    in: <root>/live/app
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &state-3 |+
+      {
+        "version": 4,
+        "terraform_version": "1.15.5",
+        "serial": 1,
+        "lineage": "<id-6>",
+        "outputs": {},
+        "resources": [],
+        "check_results": null
+      }
+
   - run: terraform plan -input=false -no-color -json -destroy -refresh=true -lock=false -out=<plan-refreshed>
     in: <root>/live/app
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -542,14 +560,4 @@ steps:
   - run: terraform state pull
     in: <root>/live/app
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
-    stdout: |+
-      {
-        "version": 4,
-        "terraform_version": "1.15.5",
-        "serial": 1,
-        "lineage": "<id-6>",
-        "outputs": {},
-        "resources": [],
-        "check_results": null
-      }
-
+    stdout: *state-3
