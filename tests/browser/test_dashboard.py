@@ -85,7 +85,9 @@ def of_300_stacks() -> str:
 def of_long_rows() -> str:
     """Give a body of rows that are 70,000 characters long when they are whole."""
     name = "a_name_that_goes_on_" * 9  # nowhere a blank or a hyphen at which a line could end
-    changes = tuple(Change(f"ConfigMap/shop/{name}{n}", "ConfigMap", "shop", "update", (name,)) for n in range(180))
+    # Objects that change in the same field would share their lines.
+    keys = [f"{name}{number}" for number in range(180)]
+    changes = tuple(Change(f"ConfigMap/shop/{key}", "ConfigMap", "shop", "update", (key,)) for key in keys)
     deletes = tuple(Change(f"Secret/shop/{name}{n}", "Secret", "shop", "delete") for n in range(20))
     rows = [pending(stack, *deletes, *changes, notes=(name,)) for stack in ("a", name.replace("_", "-"))]
     assert all(utf16_length(row.text()) > 70_000 for row in rows)
