@@ -84,6 +84,10 @@ steps:
   - edit: modules/part/main.tf
     old: 'output "id"'
     new: |-
+      output "token" {
+        value     = "CANARY-secret-output"
+        sensitive = true
+      }
       output "ports" { value = { web = 80 } }
       output "id"
   - {deploy: arranged, stack: live/network}

@@ -67,7 +67,8 @@ def played(replays: ReplayCache, tool: str) -> list[tuple[Scenario, str, ReplayR
 def test_every_path_that_a_recorded_row_prints_can_be_pasted(played, tool: str) -> None:
     rows = (without_values(row) for _scenario, _version, replayed in played for row in replayed.rows)
     changes = [change for row in rows for change in (*row.changes, *(row.drift or ()))]
-    assert sum(check_pasting(tool, change) for change in changes) > 50
+    # The paths in Terragrunt's rows come from OpenTofu's adapter, so its scenarios have few.
+    assert sum(check_pasting(tool, change) for change in changes) > (3 if tool == "terragrunt" else 50)
 
 
 def surfaces(rows: list[Row]) -> Iterator[tuple[str, str]]:
@@ -104,6 +105,7 @@ BASIC = {
     },
     "opentofu": {*OF_BOTH, "encryption"},
     "terraform": {*OF_BOTH, "actions"},
+    "terragrunt": {"tree", "mocks", "units"},
     "pulumi": {
         "version", "new-stack", "first-deploy-empty", "no-changes", "update", "odd-keys", "replace",
         "replace-delete-first", "delete", "import", "read", "retained", "protect-only", "protected-delete",
@@ -233,6 +235,7 @@ PRINTED = {
         "CANARY-credentials-new-key", "CANARY-credentials-by-hand", "CANARY-credentials-printed",
         "CANARY-mail-password", "CANARY-output-token", "CANARY-check-message", "CANARY-mode-bad", "CANARY-bucket",
     ] for tool in ("opentofu", "terraform")},
+    "terragrunt": ["CANARY-secret-output"],
     "pulumi": [
         "CANARY-app-banner", "CANARY-by-hand", "CANARY-lamp-text", "CANARY-deployed", "CANARY-credentials-password",
         "CANARY-credentials-rotated", "CANARY-credentials-by-hand",
