@@ -49,8 +49,9 @@ def recipe(tool: str, wanted: str = "") -> Recipe:
     return result
 
 
-# Terraform's module is published without the modules inside it, which it needs.
-UNBUILT = ("docker", "terraform", tools.PLUGIN, tools.PULUMI_SDK)
+# Terraform's module is published without the modules inside it, which it needs. Terragrunt has no recipe.
+# Both come from conda-forge.
+UNBUILT = ("docker", "terraform", "terragrunt", tools.PLUGIN, tools.PULUMI_SDK)
 
 
 @pytest.mark.parametrize(

@@ -2,8 +2,6 @@
 
 from dataclasses import replace
 
-import pytest
-
 from sluiceway.dashboard.body import (
     Board,
     BodySettings,
@@ -87,7 +85,6 @@ def test_nothing_of_any_board_is_more_than_text(given_: tuple[Board, BodySetting
     check(rendered(text), [*([] if settings.read_only else [given_board.rescan]), *boxes])
 
 
-@pytest.mark.slow
 @for_each([*HOSTILE, *MORE])
 def test_hostile_names_in_each_place(name: str) -> None:
     reason = Reason("tool-error", name, name)
