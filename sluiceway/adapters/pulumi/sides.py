@@ -195,7 +195,7 @@ def collect_inputs(
 
     for planned in changes:
         planned_values = values.for_step(planned.step)
-        for path in properties.find_secret_paths(printed_values(planned.step)):
+        for path in sorted(properties.find_secret_paths(printed_values(planned.step)), key=str):
             value = get_at_path(planned_values, path)
             if value is not MISSING and not properties.has_secret_or_unknown(value):
                 inputs.append(Sensitive(value))
