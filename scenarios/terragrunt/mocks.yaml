@@ -3,6 +3,7 @@ description: >-
 example: terragrunt-basic
 repository: octo-org/shop
 showInternals: true
+values: true
 stacks:
   - {path: live/network, tool: terragrunt}
   - {path: 'cases/*', tool: terragrunt}

@@ -3,6 +3,7 @@ description: >-
 example: terragrunt-basic
 repository: octo-org/shop
 showInternals: true
+values: true
 stacks:
   - {path: 'cases/*', tool: terragrunt, autoDeploy: [{op: create, type: terraform_data}]}
 steps:

@@ -2,10 +2,12 @@
 
 import pytest
 
+from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.opentofu.terragrunt import adapter
-from sluiceway.adapters.opentofu.terragrunt.files import UnitFiles
-from sluiceway.adapters.opentofu.terragrunt.mocks import Usage
-from sluiceway.adapters.opentofu.terragrunt.rendered import needs_rendering
+from sluiceway.adapters.opentofu.terragrunt.files import Findings, UnitFiles
+from sluiceway.adapters.opentofu.terragrunt.mocks import Usage, require_checkable_mocks
+from sluiceway.adapters.opentofu.terragrunt.rendered import Rendered, needs_rendering
+from sluiceway.adapters.opentofu.terragrunt.secret_inputs import list_secret_inputs
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
@@ -106,6 +108,33 @@ def test_a_reference_that_can_not_be_followed_uses_all_outputs(tmp_path, express
     assert Usage(UnitFiles(tmp_path / APP.path)).get_paths("net") == paths
 
 
+MOCKS = "mock_outputs = { id = 1 }\n"
+COMMAND = 'locals { is_plan = get_terraform_command() == "plan" }\n'
+
+
+@pytest.mark.parametrize(
+    ("app", "reading", "words"),
+    [
+        (COMMAND + dependency('"../net"', f"{MOCKS}skip_outputs = local.is_plan"), "", "may depend on the command"),
+        (COMMAND + dependency('"../${local.name}"', f"{MOCKS}skip_outputs = false"), "", ""),
+        (COMMAND + dependency('"../net"', "enabled = local.is_plan"), "", ""),
+        ('locals { a = read_terragrunt_config("../../net.hcl.json") }', "", "net.hcl.json can't be checked"),
+        ('locals { a = read_terragrunt_config(get_env("A")) }', "net.conf", "net.conf is read but not merged"),
+        ('inputs = { a = read_terragrunt_config(get_env("A")).dependency.net.outputs.id }', "", "known files"),
+    ],
+)
+def test_mocks_that_render_would_not_show_are_refused(tmp_path, app, reading, words):
+    as_json = '{"dependency": {"net": {"mock_outputs": {}}}}'
+    lay_units(tmp_path, app, **{"net.hcl.json": as_json, "net.conf": dependency('"live/net"', MOCKS)})
+    files = UnitFiles(tmp_path / APP.path, Findings(reading=[tmp_path / reading] if reading else []))
+    if not words:
+        require_checkable_mocks(files, Rendered(files.directory))
+        return
+    with pytest.raises(StepFailed) as raised:
+        require_checkable_mocks(files, Rendered(files.directory))
+    assert words in raised.value.reason.text
+
+
 @pytest.mark.parametrize(
     ("shared", "expected"),
     [
@@ -119,6 +148,28 @@ def test_a_reference_that_can_not_be_followed_uses_all_outputs(tmp_path, express
 def test_only_a_plain_unit_is_not_rendered(tmp_path, shared, expected):
     lay_units(tmp_path, "", shared)
     assert needs_rendering(UnitFiles(tmp_path / APP.path)) == expected
+
+
+@pytest.mark.parametrize(
+    ("inputs", "text", "secrets"),
+    [
+        ("{ a = upper(dependency.net.outputs.token) }", "X", {"X"}),
+        ("{ a = dependency.net.outputs.id }", "X", set()),
+        ('{ a = lookup(dependency.net.outputs, "id") }', "X", {"X"}),
+        ('merge(local.plain, { a = "${local.password}!" })', "X", {"X"}),
+        ("{ a = include.root.locals.file.password }", "X", {"X"}),
+        ("{ a = local.plain }", "X", set()),
+        ('{ a = [{ name = "N"\nvalue = local.password }] }', '[{"name": "N", "value": "X"}]', {"X"}),
+        ("{ a = { (local.plain) = local.password } }", '{"k": "X"}', {"X", '{"k": "X"}'}),
+        ("merge(include.root.locals.file, {})", "X", set()),
+    ],
+)
+def test_input_that_is_made_from_a_secret_is_secret(tmp_path, inputs, text, secrets):
+    shared = 'locals { file = yamldecode(sops_decrypt_file("secrets.yaml")) }'
+    app = f'locals {{\npassword = include.root.locals.file.password\nplain = "a"\n}}\ninputs = {inputs}'
+    lay_units(tmp_path, app, shared, **{"secrets.yaml": "password: ENC[]\nsops:\n  version: 3"})
+    variables = {"TF_VAR_a": text, "TF_VAR_password": "merged", "TF_VAR_version": "plain"}
+    assert set(list_secret_inputs(UnitFiles(tmp_path / APP.path), {"token"}, variables)) == {*secrets, "merged"}
 
 
 def test_init_proposes_a_glob_and_neither_the_parent_file_nor_the_module(tmp_path):

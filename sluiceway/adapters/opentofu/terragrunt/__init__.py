@@ -6,6 +6,7 @@ the OpenTofu adapter treats that copy as a root module.
 - ``files``, ``checks`` and ``proposals``: what a unit's files plainly say, without a tool
 - ``commands``, ``capture`` and ``rendered``: start Terragrunt, and read its answers
 - ``dependencies`` and ``mocks``: read other units' outputs, and keep mock values out
+- ``secret_inputs`` and ``stderr``: keep secrets out of rows and logs
 - ``preparation`` and ``unit``: make the copy, and run commands in it
 - ``states`` and ``approval``: check where the state is, and add to what an approval covers
 - ``steps``: preview and deploy

@@ -20,8 +20,8 @@ from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason, succeeded
 from sluiceway.adapters.json_trees import as_list, as_mapping, as_string, load_object
 from sluiceway.adapters.known_errors import ErrorTables
-from sluiceway.adapters.opentofu.job_log.writer import LogWriter
 from sluiceway.adapters.opentofu.terragrunt.files import Findings, UnitFiles
+from sluiceway.adapters.opentofu.terragrunt.stderr import StderrFilter
 from sluiceway.adapters.opentofu.tools import (
     AUTOMATION_ENV,
     LOCK_FILE,
@@ -32,7 +32,7 @@ from sluiceway.adapters.opentofu.tools import (
 from sluiceway.adapters.versions import VersionRequirement, parse_version
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Runner
-from sluiceway.processes.protocol import APPENDED_FILE_MARKER, Sieve
+from sluiceway.processes.protocol import APPENDED_FILE_MARKER
 from sluiceway.repo_files import real_path
 
 ERRORS = ErrorTables(Path(__file__).with_name("errors.yaml"))
@@ -106,8 +106,6 @@ PATH=${PATH#*:} exec tofu "$@"
 GO_TUNING = {"GOGC": "400"}
 """Shortens the start of a Go program. A provider would need too much memory with it."""
 
-# After a line of code, HCL prints the values that it uses.
-_VALUE_LINE = re.compile(r"(?:with | {5})\S+ (?:as|set to) ")
 _TOOL_VERSION = re.compile(r"^(OpenTofu|Terraform) v(\S+)", re.MULTILINE)
 
 _LOCK_FILE_LOCKS: dict[Path, threading.Lock] = {}
@@ -271,7 +269,7 @@ class Terragrunt:
         self, runner: Runner, arguments: tuple[str, ...], file: Path, quiet: bool
     ) -> Mapping[str, Any]:
         """Run a command that answers in ``file``. On stdout, hooks and ``run_cmd`` print too."""
-        command = replace(self._build(arguments), appended=(file,), tried=quiet, sieve=_make_sieve)
+        command = replace(self._build(arguments), appended=(file,), tried=quiet, sieve=StderrFilter)
         command = self._speed_up(command)
         outcome = runner.run(command)
         file.unlink(missing_ok=True)
@@ -323,11 +321,6 @@ def _build(arguments: tuple[str, ...], directory: Path) -> Command:
     # As `tuning` with the user's values removed, the settings apply but are not recorded.
     without = (*_REMOVED_VARIABLES, *_SETTINGS)
     return Command((TERRAGRUNT, *arguments), directory, without=without, tuning=_SETTINGS)
-
-
-def _make_sieve() -> Sieve:
-    filter_stderr = LogWriter(lambda _text: None, ()).filter_stderr
-    return lambda line: None if _VALUE_LINE.match(line) else filter_stderr(line)
 
 
 def _to_paths(names: object, root: Path) -> list[Path]:

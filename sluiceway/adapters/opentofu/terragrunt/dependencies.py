@@ -37,6 +37,8 @@ class Source:
     is_declared: bool = True
     objects: frozenset[tuple[str, str]] = field(default=frozenset(), repr=False)
     """The type and the id of each object in its state."""
+    asks_early: bool = False
+    """See ``Sources.asks_early``."""
 
 
 @dataclass(slots=True)
@@ -53,6 +55,24 @@ class Sources:
 
     def __post_init__(self) -> None:
         self.usage = mocks.Usage(self.files)
+
+    @property
+    def asks_early(self) -> bool:
+        """Whether Terragrunt asks for outputs even if it only looks at the unit as a dependency.
+
+        It does for a ``dependency`` block in a file that ``read_terragrunt_config`` reads.
+        """
+        read_files = self.files.all_files[len(self.files.merged) :]
+        has_block = any(any(file.body.blocks_of_type("dependency")) for file in read_files)
+        return has_block or any(source.asks_early for source in self.by_directory.values())
+
+    def list_secret_outputs(self) -> set[str]:
+        return {
+            name
+            for source in self.by_directory.values()
+            for name, output in source.outputs.values.items()
+            if output.is_secret
+        }
 
     def require_ready(self, rendered: Rendered, subcommands: Collection[str] = ()) -> None:
         """Raise ``StepFailed`` if the unit must wait, or if a mock would be used."""

@@ -34,6 +34,7 @@ _FILE_FUNCTIONS = (
     "file", "filebase64", "fileexists", "filemd5", "filesha1", "filesha256", "filebase64sha256",
     "fileset", "templatefile", "read_tfvars_file", "sops_decrypt_file", "mark_as_read",
 )  # fmt: skip
+COMMAND_FUNCTIONS = ("get_terraform_command", "get_terraform_cli_args")
 _MAX_FILES = 200
 
 
@@ -198,6 +199,11 @@ class UnitFiles:
     def mentions(self, word: str) -> bool:
         return any(word in file.text for file in self.all_files)
 
+    @property
+    def depends_on_command(self) -> bool:
+        """Whether the unit may evaluate differently for each subcommand."""
+        return any(self.mentions(f"{function}(") for function in COMMAND_FUNCTIONS)
+
     def list_data_files(self) -> Iterator[Path]:
         """Yield the paths that file functions read, and the var files of ``extra_arguments``."""
         for file in self.all_files:
@@ -251,7 +257,7 @@ class UnitFiles:
             files.extend([read_file, *read_file.includes.values()])
 
         for path in self._findings.reading if self._findings else ():
-            if path.name.endswith((".hcl", ".hcl.json")):
+            if path.name.endswith((".hcl", ".hcl.json")) or "mock_outputs" in read_text(path):
                 add(path)
 
         # The list grows while it is read.

@@ -12,12 +12,14 @@ from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.json_trees import as_list, as_mapping
 from sluiceway.adapters.opentofu.code import hcl
 from sluiceway.adapters.opentofu.code.configuration import Steps, attribute_path, read_steps
-from sluiceway.adapters.opentofu.terragrunt.files import UnitFiles
+from sluiceway.adapters.opentofu.terragrunt.files import COMMAND_FUNCTIONS, UnitFiles
 from sluiceway.adapters.opentofu.terragrunt.rendered import Rendered
 from sluiceway.model.reasons import Reason
 
 OutputPath = tuple[str, ...]
 """The name of an output, and keys inside its value. An empty path means all outputs."""
+
+_COMPUTING_WORDS = frozenset({"local", "locals", "feature", *COMMAND_FUNCTIONS})
 
 
 class Usage:
@@ -63,7 +65,19 @@ def require_checkable_mocks(files: UnitFiles, rendered: Rendered) -> None:
             what = f"The dependency {name} has {setting}, so its mock_outputs would be deployed"
             raise StepFailed(_reason(what, f"Remove {setting}, or remove mock_outputs.", name))
 
+    _require_merged_mocks(files, rendered)
+    _require_known_blocks(files, rendered)
+    if files.depends_on_command:
+        _require_same_mocks_in_all_commands(files, rendered)
+
+
+def _require_merged_mocks(files: UnitFiles, rendered: Rendered) -> None:
+    next_step = "Include that file, or move the block into the unit."
     for file in files.all_files:
+        if file not in files.merged and not file.body.is_complete and "mock_outputs" in file.text:
+            what = f"The mock_outputs in {file.path.name} can't be checked, because it is only read"
+            raise StepFailed(Reason("preparation-failed", what, next_step))
+
         for block_in_file in file.body.blocks_of_type("dependency"):
             name = "".join(block_in_file.labels)
             is_unmerged = bool(rendered.tree) and name not in rendered.dependencies
@@ -73,8 +87,39 @@ def require_checkable_mocks(files: UnitFiles, rendered: Rendered) -> None:
                     f"The mock_outputs of the dependency {name} can't be checked, because "
                     f"{file.path.name} is read but not merged into the unit"
                 )
-                next_step = "Include that file, or move the block into the unit."
                 raise StepFailed(_reason(what, next_step, name))
+
+
+def _require_known_blocks(files: UnitFiles, rendered: Rendered) -> None:
+    """Refuse outputs from a file that even ``terragrunt find`` doesn't list."""
+    names = set(rendered.dependencies)
+    for file in files.all_files:
+        names.update("".join(block.labels) for block in file.body.blocks_of_type("dependency"))
+
+    for steps in _find_references(files) if files.has_open_part else ():
+        match attribute_path(steps, has_instances=False):
+            case (name, "outputs", *_) if name not in names:
+                what = f"The dependency {name} is in none of the unit's known files"
+                next_step = "Correct its name, or move its block into the unit or an included file."
+                raise StepFailed(_reason(what, next_step, name))
+
+
+def _require_same_mocks_in_all_commands(files: UnitFiles, rendered: Rendered) -> None:
+    """Refuse mocks that ``plan`` may use although ``render`` doesn't."""
+    computed_names = set()
+    for _, block in files.blocks("dependency"):
+        for key, expression in block.attributes.items():
+            words = {token.text for token in hcl.flatten(expression)}
+            is_switch = key not in ("config_path", "mock_outputs")
+            if not words.isdisjoint(_COMPUTING_WORDS if is_switch else COMMAND_FUNCTIONS):
+                computed_names.add("".join(block.labels))
+    if not all(file.body.is_complete for file in files.merged):
+        computed_names.update(rendered.dependencies)
+
+    for name in sorted(computed_names) if files.mentions("mock_outputs") else ():
+        what = f"Whether the dependency {name} uses mock_outputs may depend on the command"
+        next_step = "Give its settings literal values. Sluiceway never needs mock_outputs."
+        raise StepFailed(_reason(what, next_step, name))
 
 
 def reads_outputs(block: Mapping[str, Any]) -> bool:

@@ -26,6 +26,7 @@ from sluiceway.adapters.opentofu.terragrunt.commands import (
 from sluiceway.adapters.opentofu.terragrunt.dependencies import Source, Sources
 from sluiceway.adapters.opentofu.terragrunt.files import UnitFiles, find_config
 from sluiceway.adapters.opentofu.terragrunt.rendered import Rendered, needs_rendering
+from sluiceway.adapters.opentofu.terragrunt.secret_inputs import list_secret_inputs
 from sluiceway.adapters.opentofu.terragrunt.states import (
     list_objects,
     register_state,
@@ -96,8 +97,9 @@ def read_source(workplace: Workplace) -> Source:
         answer = Answer(
             unit.relative_directory, as_mapping(state.get("outputs")), has_plain_backend
         )
-        source = Source(workplace.stack, outputs, answer, () if has_plain_backend else unit.answers)
-        source = replace(source, objects=list_objects(state))
+        indirect_answers = unit.answers if unit.asks_early or not has_plain_backend else ()
+        source = Source(workplace.stack, outputs, answer, indirect_answers)
+        source = replace(source, objects=list_objects(state), asks_early=unit.asks_early)
 
     workplace.job_cache["source", workplace.stack.id] = source
     return source
@@ -267,6 +269,7 @@ def _capture(  # noqa: PLR0913 - the results of the earlier steps
     quiet: bool,
 ) -> Unit:
     files = sources.files
+    rendered.require_harmless_init()
     program = _find_program(workplace, rendered)
     gets_credentials = bool(rendered.tree.get("iam_role")) or any(
         map(workplace.environment.get, _CREDENTIAL_SETTINGS)
@@ -285,10 +288,12 @@ def _capture(  # noqa: PLR0913 - the results of the earlier steps
         variables=_read_added_variables(start, workplace.environment),
         backend_flags=tuple(backend_flags or rendered.list_backend_flags()),
         answers=tuple(answers),
+        asks_early=sources.asks_early,
         wrapped_subcommands=_choose_wrapped(files, rendered, gets_credentials=gets_credentials),
         wrapping=describe_wrapping(sources, rendered, terragrunt.scratch),
     )
     _conceal_credentials(workplace, unit)
+    workplace.conceal(list_secret_inputs(files, sources.list_secret_outputs(), unit.variables))
     location = require_lasting_state(workplace, unit)
     register_state(workplace, unit)
     sealed = {**unit.wrapping.sealed, "the state's location": location}
@@ -325,7 +330,7 @@ def _choose_subcommand(rendered: Rendered) -> str:
 def _choose_wrapped(
     files: UnitFiles, rendered: Rendered, *, gets_credentials: bool
 ) -> frozenset[str]:
-    if files.mentions("get_terraform_command(") or files.mentions("get_terraform_cli_args("):
+    if files.depends_on_command:
         return frozenset(_SUBCOMMANDS)
 
     wrapped = set()

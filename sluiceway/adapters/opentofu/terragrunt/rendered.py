@@ -19,6 +19,7 @@ _HOOK_EVENTS = frozenset({"terragrunt-read-config", "init-from-module", "init", 
 
 # Our own flags override these, so they change nothing.
 _OVERRIDDEN_FLAGS = ("-lock-timeout", "-input", "-no-color")
+_MIGRATION_FLAGS = ("-force-copy", "-migrate-state")
 
 # The blocks and attributes whose whole effect is in what Terragrunt passes to the tool. None
 # stands for any attribute.
@@ -126,6 +127,16 @@ class Rendered:
 
         for subcommand in ("plan", "apply"):
             self._require_allowed_flags(subcommand)
+
+    def require_harmless_init(self) -> None:
+        """Refuse an ``init`` that would write a state file of the unit to its backend."""
+        extra = self.get_extra_arguments("init")
+        flags = parse_cli_args(extra.environment, "TF_CLI_ARGS", "TF_CLI_ARGS_init")
+        for name, _ in (*extra.flags, *flags):
+            if name in _MIGRATION_FLAGS:
+                what = f"With {name} in the unit's extra_arguments, a preview could write a state"
+                next_step = "Migrate the state with Terragrunt, and then remove that flag."
+                raise StepFailed(Reason("preparation-failed", what, next_step))
 
     def _require_allowed_flags(self, subcommand: str) -> None:
         extra = self.get_extra_arguments(subcommand)

@@ -107,6 +107,9 @@ def _run(
     terragrunt_error = expect_type(copy.runner, UnitRunner).terragrunt_error
     if terragrunt_error and not result.reason.id and not result.reason.names:
         result = replace(result, reason=terragrunt_error)
+    elif result.reason.id == "variable-missing":
+        next_step = "Add it to the unit's inputs."
+        result = replace(result, reason=replace(result.reason, next_step=next_step))
     raise StepFailed(result)
 
 

@@ -40,6 +40,7 @@ class Unit:
     """The inputs and the credentials that Terragrunt adds to the tool's environment."""
     backend_flags: tuple[str, ...] = field(repr=False)
     answers: tuple[Answer, ...] = field(repr=False)
+    asks_early: bool
     wrapped_subcommands: frozenset[str]
     """The subcommands that have to go through Terragrunt."""
     wrapping: Wrapping

@@ -1,0 +1,149 @@
+"""Finds the inputs that are made from a secret: a sensitive output, or a file that sops encrypts.
+
+Terragrunt passes every input as plain text, so a plan marks only those of ``sensitive`` variables.
+Locals and outputs are matched by name alone. If in doubt, a value is secret.
+"""
+
+import json
+import re
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from typing import Any
+
+from sluiceway.adapters.opentofu.code import hcl
+from sluiceway.adapters.opentofu.code.configuration import attribute_path, read_steps
+from sluiceway.adapters.opentofu.code.evaluator import Evaluator, find_calls, split_list
+from sluiceway.adapters.opentofu.code.hcl import Expression
+from sluiceway.adapters.opentofu.code.modules import read_text
+from sluiceway.adapters.opentofu.terragrunt.files import UnitFiles, is_known
+from sluiceway.model.sources import list_scalars
+
+_DECRYPT = "sops_decrypt_file"
+_ENCRYPTED_KEY = re.compile(r"""(?<![\w-])([\w-]++)"?\s*+[:=]""")
+_MAX_DEPTH = 20
+
+
+def list_secret_inputs(
+    files: UnitFiles, secret_outputs: Collection[str], variables: Mapping[str, str]
+) -> Iterator[str]:
+    """Yield the secret strings in ``variables``, the environment that Terragrunt gives the tool."""
+    if not secret_outputs and not files.mentions(_DECRYPT):
+        return
+
+    tracer = _Tracer(files, secret_outputs)
+    entries = [
+        entry
+        for file in files.all_files
+        for entry in _list_entries(file.body.attributes.get("inputs", ()))
+    ]
+    for name, expression in entries:
+        if text := variables.get(f"TF_VAR_{name}"):
+            yield from tracer.find_secrets(expression, _parse(text), text)
+
+    # These names may become inputs without an entry, as in `inputs = merge(local.secrets, …)`.
+    for name in {*tracer.secret_locals, *_list_encrypted_keys(files)}:
+        if text := variables.get(f"TF_VAR_{name}"):
+            yield from (text, *list_scalars(_parse(text)))
+
+
+class _Tracer:
+    """Tells whether an expression of a unit leads to a secret."""
+
+    def __init__(self, files: UnitFiles, secret_outputs: Collection[str]) -> None:
+        self._secret_outputs = secret_outputs
+        self.secret_locals: set[str] = set()
+
+        readers: dict[str, list[str]] = {}
+        pending = []
+        for file in files.all_files:
+            for name, expression in file.locals.items():
+                if self._is_secret(expression):
+                    pending.append(name)
+                for word, path in _list_references(expression):
+                    if word in ("local", "locals") and path:
+                        readers.setdefault(path[0], []).append(name)
+        while pending:
+            name = pending.pop()
+            self.secret_locals.add(name)
+            pending += readers.pop(name, ())
+
+    def find_secrets(
+        self, expression: Expression, value: Any, text: str = "", depth: int = 0
+    ) -> Iterator[str]:
+        """Yield the secret parts of ``value``. ``text`` is the value before it was parsed."""
+        if not self._is_secret(expression):
+            return
+
+        parts = _pair_parts(expression, value) if depth < _MAX_DEPTH else None
+        if parts is None:
+            yield from filter(None, (text, *list_scalars(value)))
+        for part_expression, part_value in parts or ():
+            yield from self.find_secrets(part_expression, part_value, depth=depth + 1)
+
+    def _is_secret(self, expression: Expression) -> bool:
+        for word, path in _list_references(expression):
+            if word == _DECRYPT:
+                return True
+            if word == "dependency":
+                names, secret_names = path[2:3], self._secret_outputs
+            else:
+                names, secret_names = path[:1], self.secret_locals
+            # A reference without a name takes all outputs or locals.
+            if names[0] in secret_names if names else secret_names:
+                return True
+        return False
+
+
+def _list_references(expression: Expression) -> Iterator[tuple[str, tuple[str, ...]]]:
+    """Yield each word that may lead to a secret, with the names that follow it."""
+    tokens = hcl.flatten(expression)
+    closing = hcl.match_brackets(tokens)
+    for index, token in enumerate(tokens):
+        if token.kind == "word" and token.text in (_DECRYPT, "dependency", "local", "locals"):
+            steps = read_steps(tokens, index + 1, closing)
+            yield token.text, attribute_path(steps, has_instances=False)
+
+
+def _list_entries(expression: Expression) -> Iterator[tuple[str, Expression]]:
+    """Yield the entries of an object literal, or of the literals that ``merge`` is given."""
+    pending = [(expression, 0)]
+    while pending:
+        part, depth = pending.pop()
+        if part[:2] == ("merge", "(") and depth < _MAX_DEPTH:
+            pending += [(argument, depth + 1) for argument in next(find_calls(part, "merge"), [])]
+        else:
+            yield from _read_literal(part).items()
+
+
+def _pair_parts(expression: Expression, value: Any) -> list[tuple[Expression, Any]] | None:
+    """Pair the items of a literal with their values. Return None if they don't match."""
+    if isinstance(value, list):
+        items = split_list(expression) or []
+        return list(zip(items, value, strict=True)) if len(items) == len(value) else None
+    entries = _read_literal(expression)
+    if isinstance(value, Mapping) and entries and entries.keys() == value.keys():
+        return [(entries[key], value[key]) for key in entries]
+    return None
+
+
+def _read_literal(expression: Expression) -> dict[str, Expression]:
+    return Evaluator({}).read_object(expression) if expression[:1] == ("{",) else {}
+
+
+def _list_encrypted_keys(files: UnitFiles) -> Iterator[str]:
+    """Yield the keys in the files that are decrypted. sops encrypts only their values."""
+    for file in files.all_files:
+        for arguments in file.find_calls(_DECRYPT):
+            for name in filter(is_known, file.evaluate(arguments[0])):
+                for directory in {file.unit_directory, file.path.parent}:
+                    # From this key on, a file has sops's own data.
+                    keys = _ENCRYPTED_KEY.findall(read_text(directory / name))
+                    yield from keys[: keys.index("sops")] if "sops" in keys else keys
+
+
+def _parse(text: str) -> Any:
+    """Return the value of an input. Terragrunt passes lists and objects as JSON."""
+    if text.startswith(("[", "{")):
+        with suppress(ValueError, RecursionError):
+            return json.loads(text)
+    return text
