@@ -159,7 +159,9 @@ def test_our_matrix_has_a_job_for_each_version_and_the_workflow_installs_its_too
     for job in (job for job in jobs if job["tool"] == "helm"):
         assert {f"helm={job['helm-3'][1:]}", "helm-diff", "kind"} <= set(job["needs"].split())
     workflow = (root / ".github/workflows/record.yml").read_text()
-    assert [key for job in jobs for key in job if f": ${{{{ matrix.{key} }}}}" not in workflow] == []
+    assert [key for job in jobs for key in job if f": ${{{{ matrix.{key} }}}}" not in workflow] == ["terragrunt"]
+    # Terragrunt is recorded with conda-forge's build, which the last install step gets.
+    assert all(f"terragrunt={job['version'][1:]}" in job["needs"] for job in jobs if job["tool"] == "terragrunt")
 
 
 def test_a_job_has_the_tools_of_its_services_and_its_cluster(repo: Repo) -> None:

@@ -49,6 +49,13 @@ def check_cli_args(workplace: Workplace) -> None:
         )
         raise StepFailed(reason)
 
+    for flag, _ in parse_cli_args(workplace.environment, "TF_CLI_ARGS_init"):
+        if flag == "-force-copy":
+            what = f"TF_CLI_ARGS_init contains {flag}, with which a preview could overwrite a state"
+            next_step = "Migrate the state yourself, and remove the flag."
+            names = {"variable": "TF_CLI_ARGS_init"}
+            raise StepFailed(Reason("preparation-failed", what, next_step, names=names))
+
 
 def describe_allowed_flags() -> str:
     return f"{', '.join(ALLOWED_CLI_ARGS[:-1])} and {ALLOWED_CLI_ARGS[-1]}"

@@ -137,6 +137,12 @@ def test_flags_from_the_environment_fail_the_preview(tofu, variable, text):
     assert "CANARY" not in repr(row)
 
 
+def test_a_preview_never_copies_a_state(tofu):
+    tofu.environment = {"TF_CLI_ARGS_init": "-reconfigure -force-copy"}
+    row = tofu.preview()
+    assert (row.reason.names, tofu.does) == ({"variable": "TF_CLI_ARGS_init"}, ["version"])
+
+
 @pytest.mark.parametrize(
     ("changed", "kind"),
     [
