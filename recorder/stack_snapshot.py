@@ -96,8 +96,8 @@ def _build_text(result: StackResult, row: Row | None, printed: PrintedOutput) ->
     if row:
         lines += [line.text for line in row_lines(_normalize_row(row))]
     else:
-        for reason in _get_reasons(result).values():
-            lines += reason["text"].splitlines()
+        for finding in (*_get_reasons(result).values(), *result.get("problems", ())):
+            lines += finding["text"].splitlines()
 
     lines += [f"log: {_replace_canary(message)}".rstrip() for message in printed.messages]
     return lines
@@ -113,6 +113,8 @@ def _build_result_data(result: StackResult, row: Row | None) -> dict[str, Any]:
         change.pop("computedKeys", None)
         change.pop("deferredKeys", None)
 
+    for problem in data.get("problems", ()):
+        del problem["text"]
     for key, reason in _get_reasons(result).items():
         data[key] = _build_reason_data(reason, row_names)
     if row:

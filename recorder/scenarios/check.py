@@ -30,7 +30,8 @@ class Checkout:
     """The repo as a step sees it: its files, and the stacks and configuration that they define."""
 
     files: dict[str, bytes]
-    discovered: Discovered
+    discovered: Discovered | None
+    """None for a ``check`` step, which reads the configuration itself."""
 
 
 Checkouts = dict[str, Checkout]
@@ -74,7 +75,10 @@ def _dry_run(scenario: Scenario, root: Path) -> Checkouts:
     # The stacks are discovered again only after a step has changed a file.
     discovered: Discovered | None = None
     for index, step in enumerate(scenario.steps):
-        if isinstance(step, ActionStep):
+        if isinstance(step, ActionStep) and step.action == "check":
+            checkouts[step.name] = Checkout(read_files(root), None)
+
+        elif isinstance(step, ActionStep):
             discovered = discovered or _discover(scenario, index, root)
             with scenario.locate_errors("steps", index, "stack"):
                 for stack in select_stacks(step, discovered.stacks):

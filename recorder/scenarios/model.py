@@ -46,7 +46,7 @@ _KEYS: Final = (
 _REQUIRED_KEYS: Final = ("description", "example", "repository", "steps")
 _DIGEST_KEYS: Final = ("example", "namespaces", "services", "pods", "git", "stacks", "steps")
 
-_ACTIONS_WITHOUT_CLUSTER: Final = ("check_version", "prepare")
+_ACTIONS_WITHOUT_CLUSTER: Final = ("check", "check_version", "prepare")
 
 # The name is fixed so that every take prints the same output.
 _DEFAULT_NAMESPACE: Final = "shop"

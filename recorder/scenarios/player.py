@@ -12,6 +12,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
+from recorder.scenarios.config_check import check_config
 from recorder.scenarios.steps import ActionStep
 from recorder.yaml_lines import ScenarioError, format_problems
 from sluiceway.adapters.base import Adapter, Preview, ReadsElsewhere
@@ -97,6 +98,10 @@ class Player(Host):
 
         Pass ``discovered`` if the configuration in ``root`` has already been read.
         """
+        if step.action == "check":
+            self.results = [check_config(self.root, dict(step.environment))]
+            return self.results
+
         discovered = discovered or discover_stacks(self.root, self.adapter_lookup)
         stacks = select_stacks(step, discovered.stacks)
 

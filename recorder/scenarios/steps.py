@@ -16,7 +16,7 @@ from typing import Final, Literal, get_args
 from recorder.providers import shelf
 from recorder.yaml_lines import LocatedNode, ScenarioError
 
-Action = Literal["check_version", "prepare", "preview", "drift", "diff", "deploy"]
+Action = Literal["check", "check_version", "prepare", "preview", "drift", "diff", "deploy"]
 ACTIONS: Final[tuple[Action, ...]] = get_args(Action)
 
 TOOL_PLACEHOLDER: Final = "<tool>"
@@ -268,9 +268,13 @@ def _parse_action(action: Action, node: LocatedNode) -> ActionStep:
     keys = [action, "name", "stack", "may_fail", "environment", "user", "parallel", "meanwhile"]
     if action == "deploy":
         keys += ["hash", "repair_drift", "wait"]
+    elif action == "check":
+        keys = [action, "name", "environment"]
     fields = node.mapping(keys)
 
     recorded = fields[action].one_of(("recorded", "arranged")) == "recorded"
+    if action == "check" and not recorded:
+        fields[action].fail("a check changes nothing, so it can only be recorded")
     if recorded and "may_fail" in fields:
         fields["may_fail"].fail(
             "may_fail is for arranged steps: the failure of a recorded step goes into the snapshot"

@@ -155,6 +155,8 @@ def written(**changed: str) -> str:
             6,
             "unknown key 'hash'; allowed keys: preview, name, stack",
         ),
+        (written(steps="\n- check: arranged"), 5, "a check changes nothing, so it can only be recorded"),
+        (written(steps="\n- check: recorded\n  stack: a"), 6, "unknown key 'stack'"),
         (written(steps="\n- edit: a\n  old: b"), 5, "the key 'new' is missing"),
         (written(steps="\n- remove: a/../../b"), 5, "a relative path inside the example is expected"),
         (written(steps="\n- outside: []"), 5, "a command is expected"),
