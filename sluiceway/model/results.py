@@ -13,7 +13,7 @@ __all__ = ["CannotCheck", "Deployed", "Diff", "DriftFound", "Failure", "ToolDiff
 
 @dataclass(frozen=True, slots=True)
 class Failure:
-    """A step that failed, and why. ``done``, ``moved`` and ``refused`` apply only to a deploy."""
+    """A step that failed, and why. ``done`` and ``moved`` apply only to a deploy."""
 
     reason: Reason
     notes: tuple[str, ...] = ()
@@ -22,7 +22,7 @@ class Failure:
     moved: bool = False
     """True if nothing was applied because the stack has changed since the preview."""
     refused: bool = False
-    """True if nothing was applied because the adapter refuses to deploy the stack from here."""
+    """True if the adapter refuses to deploy or destroy the stack. A deploy ends as ``refused``."""
     waits_for: tuple[AwaitedOutput, ...] = ()
     """The outputs that a preview lacks. If there are any, its row waits instead of failing."""
 

@@ -257,6 +257,8 @@ class _PreviewedDeploy:
             return _refuse(row, f"Nothing was deployed: `{row.blocked_by}` blocks this row.")
         if row.state == "waiting":
             return _refuse(row, _WAITING)
+        if self.result.is_refused:
+            return _refuse(row, "Nothing was deployed.")
         if row.reason is not None or row.drift_reason is not None:
             return self._end_as_failed()
         if row.state == "in-sync" and not row.upkeep:

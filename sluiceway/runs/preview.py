@@ -58,6 +58,8 @@ class PreviewResult:
     """The row's changes and drift before the secrets in shown values were masked."""
     settings: Settings = field(default_factory=dict, repr=False)
     """The values of ``set`` that the preview used. Its deploy must use the same."""
+    is_refused: bool = False
+    """True if the preview failed because the adapter refuses the deploy, as it may a destroy."""
 
 
 def preview_stacks(
@@ -211,7 +213,7 @@ def _preview_with_settings(
 
     if isinstance(preview, Failure):
         row = build_failed_row(stack, _suggest_dependencies(preview, stack), drift=request.drift)
-        return PreviewResult(replace(row, destination=destination))
+        return PreviewResult(replace(row, destination=destination), is_refused=preview.refused)
 
     preview = _cover_outputs(preview, settings)
     row = _build_row(stack, preview)

@@ -1,11 +1,14 @@
 """``hold``, ``protect``, ``destroy``, and stacks that lose their entry."""
 
+from dataclasses import replace
+
 import pytest
 
 from sluiceway.dashboard.body import Board, Root, build_body, parse_body
 from tests.dashboard.body.boards import SETTINGS
 from tests.dashboard.github.standin import Person
 from tests.dashboard.world import Live, World
+from tests.fakes import CONFLICT
 
 BLOCKERS = [("hold: incident 412", "incident 412"), ("protect: [ConfigMap]", "ConfigMap/shop/old-0")]
 
@@ -96,6 +99,15 @@ def test_a_destroy_is_refused_if_a_dependent_has_come_back(world: World, ada: Pe
     ada.tick(1, "**`net`**")
     assert (world.after_edit().code, world.cluster.deploys) == (1, [])
     assert "must be destroyed first" in world.dashboard.comments[-1].body
+
+
+def test_a_deploy_that_the_adapter_refuses_is_recorded_with_its_reason(world: World, ada: Person) -> None:
+    world.first_scan("net", "web")
+    world.cluster.adapter.deploys["web"] = replace(CONFLICT, refused=True)
+    ada.tick(1, "**`web`**")
+    assert world.after_edit().code == 1
+    assert world.server.state.deployments[0].statuses[-1].description.startswith(CONFLICT.reason.what)
+    assert CONFLICT.reason.what in world.dashboard.comments[-1].body
 
 
 def test_a_deployed_stack_that_lost_its_entry_keeps_a_line(world: World, ada: Person) -> None:

@@ -1,5 +1,6 @@
 """``destroy``, and rules on the way to a deploy."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -65,6 +66,13 @@ def test_destroy_is_refused_if_it_could_harm_a_living_stack(world: World, others
     adapter = CapableAdapter(previews={"old": [DELETE]}, stores=stores)
     job = world.job(adapter, [OLD, *others], set_up=lambda other: CONFLICT if other.env_file else None)
     assert preview_stack(job, OLD).blocked_by == ("destroy" if outcome == "refused" else None)
+    assert deploy(job, [OLD]) == [("old", outcome)]
+
+
+@pytest.mark.parametrize(("refused", "outcome"), [(True, "refused"), (False, "failed")])
+def test_destroy_that_the_adapter_refuses_ends_as_refused(world: World, refused, outcome) -> None:
+    job = world.job(CapableAdapter(previews={"old": replace(CONFLICT, refused=refused)}), [OLD])
+    assert preview_stack(job, OLD).reason == CONFLICT.reason
     assert deploy(job, [OLD]) == [("old", outcome)]
 
 

@@ -210,7 +210,7 @@ def _deploy(step: Step, gate: Gate) -> DeployResult:
     progress.end(stack, row)
 
     outcome = row.outcome or "failed"
-    refusal = gate.refusal or (_explain_blocker(step, row) if outcome == "refused" else "")
+    refusal = gate.refusal or (_explain_refusal(step, row) if outcome == "refused" else "")
     next_row = _report_and_preview_again(step, row, outcome, drift=approval.drift)
     if outcome == "deployed" and next_row is row:
         next_row = _drop_preview_notes(row, preview_notes)
@@ -225,13 +225,21 @@ def _deploy(step: Step, gate: Gate) -> DeployResult:
     )
 
 
-def _explain_blocker(step: Step, row: Row) -> str:
-    """Return why the fresh row was refused before it reached the gate, or an empty string."""
+def _explain_refusal(step: Step, row: Row) -> str:
+    """Return why a deploy was refused, unless the gate did that or the run was interrupted."""
+    if row.blocked_by:
+        return " ".join(describe_blocker(row, brief=step.settings.redact))
     if row.state == "waiting":
         return "It waits for outputs of another stack."
-    if row.destroys and row.hash and not (row.reason or step.job.is_interrupted()):
+    if step.job.is_interrupted():
+        return ""
+    if row.reason:
+        return describe_failure(row.reason, step.settings)
+    if not row.hash:
+        return "A deploy can't make the changes that its row shows now."
+    if row.destroys:
         return "The stacks that depend on it must be destroyed first."
-    return " ".join(describe_blocker(row, brief=step.settings.redact))
+    return ""
 
 
 def _report_and_preview_again(step: Step, row: Row, outcome: Outcome, *, drift: bool) -> Row:
