@@ -2,9 +2,8 @@
 
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
@@ -23,7 +22,6 @@ class PlainHost(Host):
     log: Callable[[str], None] = print
     logs_messages: bool = True
     """Whether the adapter's own messages go to ``log`` too, and not only the tools' stderr."""
-    cache: dict[object, Any] | None = field(default=None, repr=False)
 
     def open_runner(self, stack: Stack, minutes: float | None, private: Path) -> AbstractContextManager[Runner]:
         return ProcessRunner(environment=self.variables, relay=self.log, shown=print)
@@ -44,6 +42,3 @@ class PlainHost(Host):
 
     def environment(self, stack: Stack) -> Mapping[str, str]:
         return self.variables
-
-    def shared_cache(self, stack: Stack) -> dict[object, Any]:
-        return {} if self.cache is None else self.cache

@@ -56,7 +56,6 @@ class Bench:
         program, python = tools.need("pulumi", version).path, tools.need(tools.PULUMI_SDK).path
         self.environment = {"PATH": f"{program.parent}{os.pathsep}{os.environ['PATH']}", "HOME": str(scratch)}
         self.environment |= pulumi_home.set_up(scratch, python)
-        self.shared: dict[object, Any] = {}
         self._ciphertexts: dict[tuple[int, bool], str] = {}
         self._net_states: dict[tuple[int, int], bytes] = {}
         self.base = self._plain_job(
@@ -186,7 +185,7 @@ class Workspace:
 
     def job(self) -> Job:
         """Return what Sluiceway runs in."""
-        host = PlainHost(variables=self.environment, logs_messages=False, cache=self.bench.shared)
+        host = PlainHost(variables=self.environment, logs_messages=False)
         return Job(host=host, root=self.root, stacks=(STACK,), private=self.directory)
 
     def preview(self) -> Row:

@@ -90,7 +90,6 @@ class Player(Host):
     _step: ActionStep = field(init=False, repr=False)
     _first_stack: Stack = field(init=False, repr=False)
     _exceptions: list[Exception] = field(default_factory=list, init=False, repr=False)
-    _shared_cache: dict[object, Any] = field(default_factory=dict, init=False, repr=False)
     _shapes: dict[str, tuple[str, ...]] = field(default_factory=dict, init=False, repr=False)
 
     def play(self, step: ActionStep, discovered: Discovered | None = None) -> list[StackResult]:
@@ -108,7 +107,6 @@ class Player(Host):
         self._step = step
         self._first_stack = stacks[0]
         self._exceptions = []
-        self._shared_cache = {}
         self._shapes = {}
         if self.old_format:
             self.masker = _Format1Masker()
@@ -272,8 +270,8 @@ class Player(Host):
     def environment(self, stack: Stack) -> Mapping[str, str]:  # noqa: ARG002 - one for all stacks
         return {} if self.old_format else dict(self._step.environment)
 
-    def shared_cache(self, stack: Stack) -> dict[object, Any]:  # noqa: ARG002 - one for all stacks
-        return self._shared_cache if self._step.parallel else {}
+    def identify_environment(self, stack: Stack) -> str | None:  # noqa: ARG002 - one for all stacks
+        return self._step.name if self._step.parallel else None
 
 
 class _Format1Masker(Masker):

@@ -1,12 +1,12 @@
 """Sets up what a command needs to run tools: the log, signals, private files and environments."""
 
 import sys
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, closing, contextmanager, nullcontext
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import Any, TextIO, cast
+from typing import TextIO, cast
 
 from sluiceway import __version__
 from sluiceway.adapters.base import working_directory
@@ -98,9 +98,6 @@ class CommandContext(Host):
     _file_variables: dict[object, Mapping[str, str] | Failure] = field(
         default_factory=dict, repr=False
     )
-    _caches_by_environment: dict[object, dict[object, Any]] = field(
-        default_factory=dict, repr=False
-    )
 
     def job(self) -> Job:
         """Create a job for the project's stacks."""
@@ -181,14 +178,14 @@ class CommandContext(Host):
     def environment(self, stack: Stack) -> Mapping[str, str]:
         return self._environments[stack.id]
 
-    def shared_cache(self, stack: Stack) -> dict[object, Any]:
-        """Share a cache only among stacks that surely reach the same cluster as the same user."""
+    def identify_environment(self, stack: Stack) -> Hashable | None:
         environment = self.environment(stack)
+        # A relative path means another file in each stack's directory.
         kubeconfigs = environment.get("KUBECONFIG", "").split(":")
         has_relative_kubeconfig = any(path and not path.startswith("/") for path in kubeconfigs)
         if has_relative_kubeconfig or self._is_replay:
-            return {}
-        return self._caches_by_environment.setdefault(frozenset(environment.items()), {})
+            return None
+        return frozenset(environment.items())
 
     @property
     def _is_replay(self) -> bool:

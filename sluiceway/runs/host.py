@@ -7,12 +7,12 @@ scenario's snapshot shows exactly what a real job would print.
 
 import time
 from abc import ABC, abstractmethod
-from collections.abc import Mapping, Sequence
+from collections.abc import Hashable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from pathlib import Path
 from threading import Lock
-from typing import Any, Literal
+from typing import Literal
 
 from sluiceway.adapters import registry
 from sluiceway.adapters.base import Adapter
@@ -88,9 +88,12 @@ class Host(ABC):
         """Return the environment variables of the stack's tools, after :meth:`set_up`."""
         return {}
 
-    def shared_cache(self, stack: Stack) -> dict[object, Any]:
-        """Return the cache that the stack shares with others that have the same environment."""
-        return {}
+    def identify_environment(self, stack: Stack) -> Hashable | None:
+        """Return a key that is equal for stacks that surely reach one cluster as the same user.
+
+        Such stacks get the same ``Workplace.shared``. With None, a stack shares nothing.
+        """
+        return None
 
     def is_interrupted(self) -> bool:
         return False

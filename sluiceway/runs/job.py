@@ -85,6 +85,7 @@ class Job:
     retired_ids: set[str] = field(default_factory=set, repr=False)
     """The stacks that this job has destroyed, or has found to be gone."""
     _adapter_cache: dict[object, Any] = field(default_factory=dict, repr=False)
+    """``Workplace.job_cache``. It also contains the ``Workplace.shared`` of each environment."""
     _preparation_lock: Lock = field(default_factory=Lock, repr=False)
     _version_problems: dict[str, Reason | None] = field(default_factory=dict, repr=False)
     _set_up_failures: dict[str, Failure | None] = field(default_factory=dict, repr=False)
@@ -181,7 +182,7 @@ class Job:
                 relay=partial(host.relay, stack, "message"),
                 warn=host.warn,
                 tell=partial(host.show_waiting, stack),
-                shared=host.shared_cache(stack),
+                shared=self._get_shared_cache(stack),
                 environment=host.environment(stack),
                 environment_of=self._find_environment,
                 objects_of=self._list_objects_cached,
@@ -316,6 +317,13 @@ class Job:
         if self._set_up_once(stack) is not None:
             return None
         return self.host.environment(stack)
+
+    def _get_shared_cache(self, stack: Stack) -> dict[object, Any]:
+        environment_key = self.host.identify_environment(stack)
+        if environment_key is None:
+            return {}
+        cache: dict[object, Any] = self._adapter_cache.setdefault(("shared", environment_key), {})
+        return cache
 
     def _list_neighbours(self, stack: Stack) -> tuple[Stack, ...]:
         # With thousands of stacks, slicing is many times faster than filtering.

@@ -9,6 +9,7 @@ from sluiceway.adapters.pulumi.errors import MESSAGES_WITHHELD
 from sluiceway.adapters.pulumi.output.properties import EXPORTED_RESOURCE_KEY, SIGNATURE, UNKNOWN
 from sluiceway.processes import Outcome
 from sluiceway.processes.environment import command_environment
+from sluiceway.runs.preview import preview_stack
 from tests.adapters.pulumi.stand_in import (
     MARKED,
     ROOT,
@@ -52,10 +53,10 @@ def test_no_command_takes_a_flag_from_the_environment_and_no_plan_stays(pulumi, 
 
 
 def test_the_version_is_asked_once_in_a_job(pulumi):
-    shared = {}
-    pulumi.answers["version"] = ["v3.229.0\n"]
+    pulumi.answers |= {"version": ["v3.229.0\n"], "preview": printed(DB)}
+    job = pulumi.job(identify_environment=lambda _stack: "same")
 
-    assert [pulumi.row(DB, shared_cache=lambda _stack: shared).state for _ in range(2)] == ["pending"] * 2
+    assert [preview_stack(job, pulumi.stack).state for _ in range(2)] == ["pending"] * 2
 
 
 @pytest.mark.parametrize(

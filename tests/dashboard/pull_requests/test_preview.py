@@ -82,6 +82,16 @@ def test_only_changes_of_the_pull_request_are_attributed_to_it(repo):
     assert git(repo.root, "status", "--porcelain") == ""
 
 
+def test_default_branch_is_not_previewed_with_what_was_cached_for_the_pull_request(repo):
+    def cached_from_files(place):
+        return place.shared.setdefault(place.stack.id, from_files(place))
+
+    repo.cluster.adapter.previews["web"] = cached_from_files
+    _, forecast = forecast_of(repo, lambda: write(repo, web__ours="delete"))
+
+    assert addresses(forecast.rows) == {"web": ["ours"]}
+
+
 def test_stacks_come_and_go_and_values_are_shown_as_the_default_branch_says(repo):
     def change():
         del repo.cluster.stacks["db"]
