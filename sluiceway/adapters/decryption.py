@@ -3,6 +3,7 @@
 import hashlib
 from collections.abc import Callable, Iterable
 from pathlib import Path
+from typing import NamedTuple
 
 import yaml
 
@@ -24,6 +25,11 @@ _YAML_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _NOT_SECRET = frozenset({"", "true", "false", "null"})
 
 
+class _Decrypted(NamedTuple):
+    plain_text: bytes
+    secrets: set[str]
+
+
 def is_encrypted(path: Path, root: Path) -> bool:
     """Check whether ``path`` is a file of the repo that SOPS encrypted."""
     return sops.is_encrypted_file(read_if_encrypted(path, root))
@@ -34,19 +40,24 @@ def decrypt(workplace: Workplace, path: Path) -> bytes:
     ciphertext = read_if_encrypted(path, workplace.root)
     cache_key = ("sops", path, hashlib.sha256(ciphertext.encode()).digest())
     if cache_key not in workplace.shared:
-        workplace.shared[cache_key] = _run_sops(workplace.runner, path, workplace.root, ciphertext)
+        decrypted = _decrypt_file(workplace.runner, path, workplace.root, ciphertext)
+        workplace.shared[cache_key] = decrypted
 
-    plain_text: bytes = workplace.shared[cache_key]
-    workplace.conceal(_list_encrypted_values(path, ciphertext, plain_text))
-    return plain_text
+    decrypted = workplace.shared[cache_key]
+    workplace.conceal(decrypted.secrets)
+    return decrypted.plain_text
 
 
 def decrypt_with(runner: Runner, path: Path, root: Path, conceal: Conceal) -> bytes:
     """Like :func:`decrypt`, for a file that is needed before the stack has a workplace."""
-    ciphertext = read_if_encrypted(path, root)
+    decrypted = _decrypt_file(runner, path, root, read_if_encrypted(path, root))
+    conceal(decrypted.secrets)
+    return decrypted.plain_text
+
+
+def _decrypt_file(runner: Runner, path: Path, root: Path, ciphertext: str) -> _Decrypted:
     plain_text = _run_sops(runner, path, root, ciphertext)
-    conceal(_list_encrypted_values(path, ciphertext, plain_text))
-    return plain_text
+    return _Decrypted(plain_text, _list_encrypted_values(path, ciphertext, plain_text))
 
 
 def _run_sops(runner: Runner, path: Path, root: Path, ciphertext: str) -> bytes:
@@ -63,9 +74,6 @@ def _run_sops(runner: Runner, path: Path, root: Path, ciphertext: str) -> bytes:
     outcome = runner.run(command)
     if not succeeded(outcome):
         raise StepFailed(_failure_reason(outcome, name))
-    if outcome.replayed and not outcome.stdout:
-        # The recording is from a release that refused encrypted files.
-        raise StepFailed(sops.encrypted_file_reason(name))
     return outcome.stdout
 
 
@@ -75,7 +83,7 @@ def _failure_reason(outcome: Outcome, name: str) -> Reason:
             "preparation-failed",
             f"{name} {sops.ENCRYPTED}, and sops can't be started",
             "Install sops 3.9 or later and put it on PATH.",
-            names={"file": name, "tool": "sops"},
+            names={"file": name},
         )
     if reason := abnormal_end_reason(outcome, "sops decrypt", "sops"):
         return reason
