@@ -157,7 +157,7 @@ def _parse_document(content: bytes, file: Path) -> yaml.Node:
     # The parser of sluiceway.yaml has good messages for bad YAML. It rejects every tag, but the
     # standard tags, such as !!str, are allowed here.
     _, findings = parse(text, "is empty")
-    findings = [finding for finding in findings if "`tag:yaml.org," not in finding.problem]
+    findings = [finding for finding in findings if not finding.tag.startswith("tag:yaml.org,")]
     if problems := to_problems(findings, str(file)):
         raise ScenarioError(format_problems(problems))
 

@@ -62,6 +62,8 @@ class Finding(NamedTuple):
     line: int = 0
     exceeds_limit: bool = False
     """True if the file is too large for our parser. It may still be valid YAML."""
+    tag: str = ""
+    """Set if the problem is that the node has this tag."""
 
 
 @dataclass(slots=True)
@@ -232,7 +234,7 @@ class _TreeBuilder:
 
         if event.tag is not None:
             problem = f"has the tag `{printable(event.tag)}`, but tags are not supported: remove it"
-            self._report(_start(event), path, problem)
+            self._findings.append(Finding(_start(event), path, problem, tag=event.tag))
 
         if event.anchor is not None:
             self._anchors[event.anchor] = None
