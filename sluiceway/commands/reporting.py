@@ -12,7 +12,6 @@ from pathlib import Path
 from sluiceway.commands.arguments import Format
 from sluiceway.commands.context import CommandContext
 from sluiceway.job_log.log import JobLog
-from sluiceway.model.phrases import JOB_LOG
 from sluiceway.model.rows import Row
 from sluiceway.model.shared_objects import build_sharing_notes, replace_sharing_note
 from sluiceway.model.text import format_count, make_visible
@@ -199,9 +198,9 @@ def _join_stacks(stacks: list[str]) -> str:
 
 
 def _explain_job_log(log: JobLog, rows: Sequence[Row]) -> None:
-    """Outside of GitHub, explain the term "job log" once if a reason uses it."""
+    """Outside of GitHub, say once where the output of a failed tool is."""
     for row in rows:
-        if row.reason and JOB_LOG in row.reason.text:
+        if row.reason and log.has_tool_output(row.stack):
             log.write(
                 "sluiceway: the job log is stderr: see the lines above that begin with "
                 f'"{make_visible(row.stack)} |".'

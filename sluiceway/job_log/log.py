@@ -32,6 +32,7 @@ class JobLog:
         self._github = github
         self._stop_token: str | None = None
         self._lock = threading.Lock()
+        self._ids_with_tool_output: set[str] = set()
 
     def write(self, text: str) -> None:
         """Write one or more lines of Sluiceway's own."""
@@ -39,7 +40,11 @@ class JobLog:
 
     def write_tool_output(self, stack_id: str, text: str) -> None:
         """Write each line as ``<stack id> | <line>``. The caller has masked the secrets."""
+        self._ids_with_tool_output.add(stack_id)
         self._write_as_text([f"{stack_id} | {line}".rstrip() for line in _LINE_END.split(text)])
+
+    def has_tool_output(self, stack_id: str) -> bool:
+        return stack_id in self._ids_with_tool_output
 
     def annotate(
         self, level: Level, text: str, file: str | None = None, line: int | None = None

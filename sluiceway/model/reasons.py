@@ -2,6 +2,15 @@
 
 A reason ends up in reports and on the dashboard, where everyone can read it. It is therefore
 written in our own words, and never quotes a tool's output or a field's value.
+
+Code decides by ``id``, ``kind``, ``detail`` and ``names``, so a reason can be reworded freely. The
+same goes for a note. Their advice has to suit both a terminal and the dashboard, and only this
+markup affects how they are displayed:
+
+- Backticks mark what the user copies, which becomes a code span in Markdown. A kubectl or helm
+  command in backticks gets the stack's context. On the dashboard, ``sluiceway deploy`` in backticks
+  reads "a tick", and ``sluiceway drift`` reads "a scan", so use them as nouns.
+- Square brackets mark a list item in a field path. Its name is masked if it is a secret.
 """
 
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""No code may depend on the wording of a reason or a note. ``sluiceway/model/phrases.py`` has the conventions."""
+"""No code may depend on the wording of a reason or a note."""
 
 import ast
 import re
@@ -18,8 +18,6 @@ ALLOWED = {
     # Masking looks for names in a note, not for words.
     "address in note",
     "re.findall(BRACKETED_SEGMENT, note)",
-    # The hint explains this term, so it is needed exactly if a message uses it.
-    "JOB_LOG in row.reason.text",
     # This cause is one of two fixed words, and no message.
     "awaited.cause == 'missing'",
 }
@@ -69,11 +67,3 @@ def test_no_code_matches_on_a_message() -> None:
         if re.search(r"\.what|\.next_step|\.cause|reason\.text|\bnote\b", source):
             matches += [f"{path.name}: {code}" for code in find_matches_on_messages(source) if code not in ALLOWED]
     assert matches == []
-
-
-def test_fixed_terms_are_spelled_one_way() -> None:
-    """The dashboard translates "preview again" and "run it again", and would miss a variant."""
-    variant = re.compile(r"preview (it|the stack) again|(re-?run|run) (the|a) preview|preview anew", re.IGNORECASE)
-    paths = [*(ROOT / "sluiceway/adapters").rglob("*.py"), *(ROOT / "sluiceway/adapters").rglob("*.yaml")]
-    without_docstrings = {path: re.sub(r'(?s)""".*?"""|# [^\n]*', "", path.read_text("utf-8")) for path in paths}
-    assert [str(path) for path, text in without_docstrings.items() if variant.search(text)] == []

@@ -16,7 +16,6 @@ from sluiceway.dashboard.apply.display import DeployResult, show_result
 from sluiceway.dashboard.apply.gate import Gate
 from sluiceway.dashboard.apply.tracing import NO_TICK, Untraced, trace_to_push, trace_to_tick
 from sluiceway.dashboard.body import describe_failure
-from sluiceway.dashboard.body.formatting import RETRY_DEPLOY, translate_advice
 from sluiceway.dashboard.body.remarks import describe_blocker
 from sluiceway.dashboard.commits.freshness import (
     OUTDATED,
@@ -257,7 +256,7 @@ def _report_and_preview_again(step: Step, row: Row, outcome: Outcome, *, drift: 
     next_row = row
     if (is_incomplete or has_upkeep or is_destroyed) and not step.job.is_interrupted():
         next_row = preview_stack(step.job, stack, drift=drift)
-    report_rows(step.context, [_translate_retry_advice(step, row)], "deploy")
+    report_rows(step.context, [row], "deploy")
 
     if step.job.is_interrupted() and (is_incomplete or next_row.reason or next_row.drift_reason):
         reason = _OUT_OF_TIME if step.time_limit.reached else _CANCELLED
@@ -266,14 +265,6 @@ def _report_and_preview_again(step: Step, row: Row, outcome: Outcome, *, drift: 
         # The dashboard links to this run for the full preview.
         add_summary(step.context, [next_row], "preview, after the deploy")
     return next_row
-
-
-def _translate_retry_advice(step: Step, row: Row) -> Row:
-    """Replace the advice to run the command again, because a re-run of the job deploys nothing."""
-    if row.reason is None:
-        return row
-    advice = translate_advice(row.reason.next_step, step.settings, again=RETRY_DEPLOY)
-    return replace(row, reason=replace(row.reason, next_step=advice))
 
 
 def _drop_preview_notes(row: Row, preview_notes: Collection[str]) -> Row:

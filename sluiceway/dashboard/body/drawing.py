@@ -17,7 +17,7 @@ from sluiceway.dashboard.body.formatting import (
     code_span,
     format_link,
     format_message,
-    translate_advice,
+    translate_commands,
     truncate,
 )
 from sluiceway.dashboard.body.markers import Marker, format_timestamp
@@ -346,7 +346,7 @@ class _RowDrawer:
 
     def _list_failures(self, *, full: bool) -> Iterator[str]:
         for label, reason in self._view.reasons:
-            sentence = translate_advice(redact_reason(reason, self._settings), self._settings)
+            sentence = translate_commands(redact_reason(reason, self._settings), self._settings)
             yield f"- {label}: {format_message(sentence if full else truncate(sentence))}"
         if self._failed:
             yield self._format_failed_deploy(self._failed, full=full)
@@ -383,7 +383,7 @@ class _RowDrawer:
             return []
         if only_count:
             return [summarise_notes(notes)]
-        sentences = [translate_advice(note, self._settings) for note in notes]
+        sentences = [translate_commands(note, self._settings) for note in notes]
         return [f"- Note: {format_message(sentence)}" for sentence in sentences]
 
     def _list_other_changes(self) -> Iterator[str]:

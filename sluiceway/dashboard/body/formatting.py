@@ -3,14 +3,12 @@
 import re
 from dataclasses import dataclass
 from datetime import UTC, datetime, tzinfo
-from functools import cache, partial
 from unicodedata import bidirectional
 
-from sluiceway.model.phrases import PHRASES, Phrase
 from sluiceway.model.text import escape_markdown, message_to_markdown, to_code_span
 
-RETRY_DEPLOY = "tick it again"
-"""How a user of the dashboard repeats a deploy."""
+_OWN_COMMAND = re.compile(r"`sluiceway (?P<name>deploy|drift)(?: [^`]{1,300})?`")
+_DASHBOARD_EQUIVALENTS = {"deploy": "a tick", "drift": "a scan with `drift.enabled`"}
 
 _MAX_SENTENCE_LENGTH = 300
 """The limit for a sentence in a marker or on a shortened row."""
@@ -94,34 +92,18 @@ def _percent_encode(match: re.Match[str]) -> str:
     return "".join(f"%{byte:02X}" for byte in match[0].encode("utf-8", "replace"))
 
 
-def translate_advice(message: str, settings: BodySettings, *, again: str = "scan again") -> str:
-    """Replace advice for the terminal with its equivalent on the dashboard.
-
-    ``again`` is how the user repeats the action that the message is about.
-    """
+def translate_commands(message: str, settings: BodySettings) -> str:
+    """Replace each of Sluiceway's own commands with what a user of the dashboard does instead."""
     # Without boxes, users do deploy from a terminal.
     if not settings.has_boxes:
         return message
-
-    for phrase in PHRASES:
-        translation = phrase.dashboard.format(again=again)
-        capitalise = partial(_capitalise_at_sentence_start, translation)
-        message = _compile_phrase(phrase).sub(capitalise, message)
-    return message
+    return _OWN_COMMAND.sub(_translate_command, message)
 
 
-@cache
-def _compile_phrase(phrase: Phrase) -> re.Pattern[str]:
-    """Return a pattern for a phrase as whole words, with any stack, capitalised or not."""
-    first, remainder = phrase.terminal[0], phrase.terminal[1:]
-    pattern = "[^`]{1,300}".join(map(re.escape, remainder.split("{stack}")))
-    return re.compile(rf"(?<!\w)(?i:{re.escape(first)}){pattern}(?!\w)")
-
-
-def _capitalise_at_sentence_start(replacement: str, match: re.Match[str]) -> str:
-    if match.start() == 0 or match.string.endswith(". ", 0, match.start()):
-        return replacement[0].upper() + replacement[1:]
-    return replacement
+def _translate_command(command: re.Match[str]) -> str:
+    equivalent = _DASHBOARD_EQUIVALENTS[command["name"]]
+    starts_sentence = command.start() == 0 or command.string.endswith(". ", 0, command.start())
+    return equivalent.capitalize() if starts_sentence else equivalent
 
 
 def truncate(sentence: str, *, keep_last: int = 0) -> str:

@@ -3,12 +3,7 @@
 import re
 from dataclasses import dataclass, replace
 
-from sluiceway.dashboard.body.formatting import (
-    RETRY_DEPLOY,
-    BodySettings,
-    translate_advice,
-    truncate,
-)
+from sluiceway.dashboard.body.formatting import BodySettings, translate_commands, truncate
 from sluiceway.dashboard.body.rows import FailedDeploy
 from sluiceway.model.reasons import Kind, Reason
 
@@ -36,10 +31,10 @@ class PublicReason(Reason):
     """A reason that names nothing but stacks, so that even a redacted dashboard shows it."""
 
 
-def describe_failure(reason: Reason, settings: BodySettings, *, again: str = RETRY_DEPLOY) -> str:
+def describe_failure(reason: Reason, settings: BodySettings) -> str:
     """Return a reason as one short sentence. It has no names if the dashboard is redacted."""
     sentence = redact_reason(reason, settings)
-    return truncate(translate_advice(sentence, settings, again=again))
+    return truncate(translate_commands(sentence, settings))
 
 
 def redact_reason(reason: Reason, settings: BodySettings) -> str:

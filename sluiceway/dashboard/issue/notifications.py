@@ -84,7 +84,7 @@ class Notifier:
 
         if _PREVIEW_FAILED not in known:
             step_name = "preview" if row.reason else "drift check"
-            sentence = describe_failure(reason, self._step.settings, again="scan again")
+            sentence = describe_failure(reason, self._step.settings)
             self._add_news(row, _PREVIEW_FAILED, f"The {step_name} fails. {sentence}")
         return {_PREVIEW_FAILED}
 

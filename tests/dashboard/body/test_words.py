@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from sluiceway.dashboard.body import Board, draw_row
-from sluiceway.dashboard.body.formatting import translate_advice
+from sluiceway.dashboard.body.formatting import translate_commands
 from tests.dashboard.body.boards import AT, ROOT, SETTINGS, board, body, pending
 from tests.dashboard.body.rendering import rendered
 from tests.dashboard.world import World
@@ -43,15 +43,14 @@ def test_stopped_schedule_is_reported_in_days(days: int, words: str) -> None:
 @pytest.mark.parametrize(
     ("typed", "shown"),
     [
-        ("It was ended. Run it again.", "It was ended. Scan again."),
-        ("See what it is now, and preview again.", "See what it is now, and scan again."),
+        ("the repair that `sluiceway drift 'a b'` offers", "the repair that a scan with `drift.enabled` offers"),
         ("the inventory is behind: `sluiceway deploy app` mends it", "the inventory is behind: a tick mends it"),
         ("Not whole. `sluiceway drift` asks the cluster", "Not whole. A scan with `drift.enabled` asks the cluster"),
     ],
 )
 def test_row_gives_terminal_advice_only_without_boxes(typed: str, shown: str) -> None:
-    assert translate_advice(typed, SETTINGS) == shown
-    assert translate_advice(typed, replace(SETTINGS, read_only=True)) == typed
+    assert translate_commands(typed, SETTINGS) == shown
+    assert translate_commands(typed, replace(SETTINGS, read_only=True)) == typed
     assert "sluiceway d" not in draw_row(replace(pending("a"), notes=(typed,)), SETTINGS).text()
 
 
