@@ -40,10 +40,11 @@ def decrypt(workplace: Workplace, path: Path) -> bytes:
     ciphertext = read_if_encrypted(path, workplace.root)
     cache_key = ("sops", path, hashlib.sha256(ciphertext.encode()).digest())
     if cache_key not in workplace.shared:
-        decrypted = _decrypt_file(workplace.runner, path, workplace.root, ciphertext)
-        workplace.shared[cache_key] = decrypted
+        workplace.shared[cache_key] = _decrypt_file(
+            workplace.runner, path, workplace.root, ciphertext
+        )
 
-    decrypted = workplace.shared[cache_key]
+    decrypted: _Decrypted = workplace.shared[cache_key]
     workplace.conceal(decrypted.secrets)
     return decrypted.plain_text
 
