@@ -69,7 +69,7 @@ def exception_reason(error: Exception) -> Reason:
         return Reason(
             "preparation-failed",
             f"The operating system refused a file or process operation: {os.strerror(error.errno)}",
-            "Run it again with --verbose to see where.",
+            "Try again with --verbose to see where.",
             names={"error": type(error).__name__},
         )
     return internal_error(error)

@@ -243,7 +243,7 @@ class Job:
                 Reason(
                     "preparation-failed",
                     "The run was interrupted before this stack was looked at",
-                    "Run it again.",
+                    "Try again.",
                 )
             )
         return self._preparation_failures[stack.id]

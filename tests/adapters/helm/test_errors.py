@@ -11,9 +11,7 @@ TEXTS, reason_of = HELM.texts, HELM.reason
 
 def test_conflict_advises_a_repair_even_if_the_rollback_failed() -> None:
     for case in ("conflict.one-4.3.0", "conflict.one-plain-4.3.0"):
-        assert HELM.reason_of(case).next_step.startswith(
-            "`sluiceway drift` gives the hash of a deploy with --repair-drift"
-        )
+        assert HELM.reason_of(case).next_step.startswith("`sluiceway drift` offers a repair")
 
 
 def test_reason_names_no_release_if_none_is_given() -> None:
