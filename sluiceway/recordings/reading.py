@@ -7,6 +7,7 @@ recording may come from a stranger, so its size, its types and the paths in it a
 import os
 import shlex
 from collections.abc import Iterator
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -14,6 +15,7 @@ import yaml
 
 from sluiceway.processes.streams import MIB
 from sluiceway.recordings.digest import digest_steps
+from sluiceway.recordings.document import DocumentTooLarge, load_document
 from sluiceway.recordings.format import (
     MANIFEST,
     SUFFIX,
@@ -39,9 +41,6 @@ MAX_STEPS = 1000
 MAX_DEPTH = 64
 """The nesting limit of the YAML, and of the path of each recorded file."""
 
-_NODE_OVERHEAD_BYTES = 256
-"""The estimated memory of a YAML node, without its text."""
-_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _MALFORMED_DOCUMENT_ERRORS = (ArithmeticError, AttributeError, LookupError, TypeError, ValueError)
 """What the parsing functions below raise for a document of the wrong shape."""
 
@@ -79,9 +78,12 @@ def find_recording(path: Path) -> Path | None:
 def parse_recording(data: bytes, file: Path) -> Recording:
     """Parse ``data`` as the content of ``file``. Raises :class:`RecordingError`."""
     try:
-        _check_size(data, file)
-        document = yaml.load(data, _LOADER)  # noqa: S506 - the loader is a safe one
+        document = load_document(data, max_bytes=MAX_MIB * MIB, max_depth=MAX_DEPTH)
         return _parse_document(document, file)
+    except DocumentTooLarge:
+        raise RecordingError(
+            f"{file} is too large for a recording: at most {MAX_MIB} MiB, {MAX_DEPTH} levels deep"
+        ) from None
     except yaml.YAMLError as error:
         line = explain_yaml_error(data.decode("utf-8", "replace"), error).line
         raise RecordingError(f"{file} is damaged: line {line} can't be read as YAML") from None
@@ -91,39 +93,24 @@ def parse_recording(data: bytes, file: Path) -> Recording:
         ) from None
 
 
-def read_files(root: Path) -> dict[str, bytes]:
+def read_files(root: os.PathLike[str]) -> dict[str, bytes]:
     """Read every file below ``root``, by relative path. A symlink is read as its target."""
-    return {
-        path.relative_to(root).as_posix(): path.read_bytes()
-        for path in sorted(root.rglob("*"))
-        if path.is_file()
-    }
+    files = {}
+    for entry in _list_entries(root):
+        if entry.is_dir(follow_symlinks=False):
+            for name, content in read_files(entry).items():
+                files[f"{entry.name}/{name}"] = content
+        elif os.path.isfile(entry):
+            with open(entry, "rb", buffering=0) as file:  # noqa: PTH123 - Path is slower
+                files[entry.name] = file.readall()
+    return files
 
 
-def _check_size(data: bytes, file: Path) -> None:
-    """Measure the document before building it: a few lines of aliases can expand to gigabytes."""
-    size = 0
-    sizes_by_anchor: dict[str | None, int] = {}
-    open_collections: list[tuple[str | None, int]] = []
-
-    for event in yaml.parse(data, _LOADER):
-        size += _NODE_OVERHEAD_BYTES
-        if isinstance(event, yaml.ScalarEvent):
-            sizes_by_anchor[event.anchor] = len(event.value)
-            size += len(event.value)
-        elif isinstance(event, yaml.AliasEvent):
-            size += sizes_by_anchor.get(event.anchor, 0)
-        elif isinstance(event, yaml.CollectionStartEvent):
-            open_collections.append((event.anchor, size))
-        elif isinstance(event, yaml.CollectionEndEvent):
-            anchor, size_at_start = open_collections.pop()
-            sizes_by_anchor[anchor] = size - size_at_start
-
-        if max(size, len(data)) > MAX_MIB * MIB or len(open_collections) > MAX_DEPTH:
-            raise RecordingError(
-                f"{file} is too large for a recording: at most {MAX_MIB} MiB, "
-                f"{MAX_DEPTH} levels deep"
-            )
+def _list_entries(directory: os.PathLike[str]) -> list[os.DirEntry[str]]:
+    try:
+        return sorted(os.scandir(directory), key=lambda entry: entry.name)
+    except (FileNotFoundError, NotADirectoryError):
+        return []
 
 
 def _parse_document(document: Any, file: Path) -> Recording:
@@ -184,12 +171,8 @@ def _parse_steps(step_nodes: list[Any]) -> Iterator[RecordedStep]:
 
 
 def _parse_command(node: Any) -> RecordedCommand:
-    # shlex is slow, and only needed if an argument is quoted.
-    command_line = _parse_string(node["run"])
-    argv = shlex.split(command_line) if "'" in command_line else command_line.split()
-
     invocation = Invocation(
-        argv=tuple(argv),
+        argv=_split_command_line(_parse_string(node["run"])),
         cwd=_parse_string(node.get("in", ROOT)),
         env=_parse_string_map(node.get("env", {})),
     )
@@ -199,6 +182,12 @@ def _parse_command(node: Any) -> RecordedCommand:
         stdout=_parse_bytes(node.get("stdout", "")),
         stderr=_parse_bytes(node.get("stderr", "")),
     )
+
+
+# shlex is slow. Most commands have no quotes, and those that do repeat.
+@lru_cache(maxsize=256)
+def _split_command_line(command_line: str) -> tuple[str, ...]:
+    return tuple(shlex.split(command_line) if "'" in command_line else command_line.split())
 
 
 def _read_format_1_step(node: Any, directory: Path) -> RecordedStep:

@@ -9,6 +9,7 @@ import yaml
 
 from recorder.writing import dump, format_block, format_inline
 from sluiceway.recordings import Invocation, RecordedCommand, RecordedStep, Recording, RecordingError
+from sluiceway.recordings.document import load_document
 from sluiceway.recordings.format import as_bytes, as_text
 from sluiceway.recordings.reading import parse_recording
 from tests.strategies import any_text, between, builds, for_all, one_of, some, text_of
@@ -133,3 +134,15 @@ ALIASES = "- &a0 [x]\n" + "".join(f"- &a{n + 1} [*a{n}, *a{n}]\n" for n in range
 def test_oversized_recording_is_refused_before_it_is_built(text):
     with pytest.raises(RecordingError, match="at most 256 MiB, 64 levels deep"):
         parse_recording(text.encode(), FILE)
+
+
+@for_all(some(steps, 2, 1))
+def test_a_document_is_loaded_as_pyyaml_loads_it(drawn):
+    data = dump(replace(sample(), steps=(*drawn, *drawn))).encode()
+    assert load_document(data, max_bytes=10**6, max_depth=8) == yaml.load(data, yaml.CSafeLoader)
+
+
+@pytest.mark.parametrize("text", ["a: !!set {b}", "a: !!python/name:os.system ''", "[a]: b", "a\n---\nb", "&a [*a]"])
+def test_yaml_that_no_recording_has_is_refused(text):
+    with pytest.raises((yaml.YAMLError, ValueError, TypeError)):
+        load_document(text.encode(), max_bytes=10**6, max_depth=8)
