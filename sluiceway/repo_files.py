@@ -68,9 +68,13 @@ def _relative_without_links(path: str, root: str) -> str | None:
 def read_regular_file(path: Path, max_bytes: int) -> bytes | None:
     """Return a file's content, or None if it is too large, unreadable or not a regular file."""
     try:
-        return read_file(path, max_bytes) if path.is_file() else None
+        status = path.stat()
+        if not stat.S_ISREG(status.st_mode) or status.st_size > max_bytes:
+            return None
+        content = read_first_bytes(path, max_bytes + 1)
     except (OSError, ValueError):
         return None
+    return content if len(content) <= max_bytes else None
 
 
 def read_file(path: Path, max_bytes: int) -> bytes:

@@ -133,10 +133,12 @@ class Workplace:
 
 def working_directory(stack: Stack, root: Path) -> Path:
     """Return where a stack's tools run: its path, or the nearest directory above that."""
-    path = Path(stack.path)
-    for candidate in (path, *path.parents):
-        if (root / candidate).is_dir():
-            return root / candidate
+    directory = root / stack.path
+    if directory.is_dir():
+        return directory
+    for parent in Path(stack.path).parents:
+        if (root / parent).is_dir():
+            return root / parent
     return root
 
 

@@ -116,7 +116,8 @@ def parse_cli_args(environment: Mapping[str, str], *variables: str) -> list[Flag
     words = []
     try:
         for variable in variables:
-            words += shlex.split(environment.get(variable, ""))
+            if value := environment.get(variable):
+                words += shlex.split(value)
     except ValueError:
         return [Flag("", None)]
 
