@@ -67,7 +67,7 @@ _FAKE_SPACE_NAMES = {"\xa0": "a no-break space", _BYTE_ORDER_MARK: "a byte order
 # A fake space in a line's indentation, or directly after its dash or its key.
 _MISPLACED_FAKE_SPACE = re.compile(
     r"(?P<indent> *+)"
-    r"""(?:(?:- ++)*+(?:[\w./"'-]++: *+)?|-)"""
+    r"""(?:(?>- ++)*+(?:[\w./"'-]++: *+)?|-)"""
     rf"(?P<character>{_FAKE_SPACE.pattern})"
 )
 

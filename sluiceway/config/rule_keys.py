@@ -37,7 +37,7 @@ SINGLE_STACK_KEYS = ("unprotect", "destroy")
 _OpName = Literal["create", "update", "replace", "delete"]
 _OPS = get_args(_OpName)
 
-_INSTANCE_KEY = re.compile(r'\[(?:"(?:\\.|[^"\\])*+"|[0-9*?]++)\]')
+_INSTANCE_KEY = re.compile(r'\[(?:"(?>\\.|[^"\\])*+"|[0-9*?]++)\]')
 """As in ``aws_instance.web[0]`` or ``module.site["eu"]``."""
 _NEVER_IN_ADDRESS = re.compile(r"^[!/]|[\s{}\[\]()|,^\\+]|//|[/.$]$")
 _NEVER_IN_TYPE = re.compile(r"^/|[^\w*?:/.$@-]|//|[/.$]$")
@@ -78,7 +78,7 @@ def _check_type_glob(value: str) -> str:
 
 def _check_address(value: str) -> str:
     _check_not_blank(value)
-    if "*" in re.sub(r'"(?:\\.|[^"\\])*+"', "", value):
+    if "*" in re.sub(r'"(?>\\.|[^"\\])*+"', "", value):
         raise ValueError("is a glob, expected an exact address as the row prints it")
     return value
 

@@ -18,7 +18,7 @@ _Span = tuple[int, int]
 """The start and end offsets of a match."""
 
 _URL_CREDENTIALS = re.compile(r"(:/{1,2})[^\s/?#'\"`\\]+(?=@)")
-_PERCENT_ENCODED = re.compile(r"(?:%[0-9A-Fa-f]{2})++")
+_PERCENT_ENCODED = re.compile(r"(?>%[0-9A-Fa-f]{2})++")
 _BASE64_RUN = re.compile(r"[A-Za-z0-9+/_-]++={0,2}")
 _PLAIN_WORD = re.compile(r"[A-Za-z][a-z]{3,11}")
 _TRAILING_ESCAPE = re.compile(

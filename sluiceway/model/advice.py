@@ -21,7 +21,7 @@ _CODE_SPAN = re.compile(r"`([^`]+)`")
 _SIMPLE_COMMAND = re.compile(
     r"""
     (?![ ])
-    (?:
+    (?>
         '[^']*+' | "[^"]*+"   # a quoted string
       | \$\([^)]*+\)          # a command substitution
       | [^'"|&() ]            # an ordinary character

@@ -18,7 +18,7 @@ _STEP = re.compile(
     r"""
       (?P<dots>\.|\.\.(?=[A-Za-z])) (?P<plain>[\w*-]++)         # .key or ..key
     | \["(?P<quoted>(?:\\"|[^"])*)"\] (?=[.\[]|\Z)              # ["example.com/key"]
-    | \[(?!") (?P<item>(?:"(?:\\.|[^"\\])*+"|[^\[\]"?])*+) \]   # [0], [web] or [name="web"]
+    | \[(?!") (?P<item>(?>"(?>\\.|[^"\\])*+"|[^\[\]"?])*+) \]   # [0], [web] or [name="web"]
     """,
     re.VERBOSE,
 )

@@ -15,7 +15,7 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from sluiceway.model.show_values import mask_apart, mask_value
 
-BRACKETED_SEGMENT = r'\[(?:"(?:\\"|[^"])*+"?|[^\]])*+\]?'
+BRACKETED_SEGMENT = r'\[(?>"(?>\\"|[^"])*+"?|[^\]])*+\]?'
 """A regular expression for an index, an item's name or a quoted key in a written path."""
 
 

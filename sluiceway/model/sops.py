@@ -25,7 +25,7 @@ _YAML_SOPS_SECTION = re.compile(
     ^sops: (?P<inline>.*+) \n?
     (?P<block>
         (?P<indent>[ ]*+) (?:(?<=[ ]).*+\n?)?   # the first line, if it is indented
-        (?:[ \#\r].*+\n? | \n)*+                # further indented lines, comments and blank lines
+        (?>[ \#\r].*+\n? | \n)*+                # further indented lines, comments and blank lines
     )
     """,
     re.MULTILINE | re.VERBOSE,

@@ -32,7 +32,7 @@ _QUOTED_VALUE = re.compile(
     r"""
     [ \t]*+
     (?: '(?P<single>[^'\0]*+)'
-      | "(?P<double>(?:[^"\\\0]|\\[^\0])*+)"
+      | "(?P<double>(?>[^"\\\0]|\\[^\0])*+)"
     )
     [ \t]*+
     (?:(?<=[ \t])\#[^\n]*+)?  # a comment, which needs white space before it

@@ -50,12 +50,12 @@ _EMPTY_VALUES = ('""', "[]", "{}")
 _TRAILING_INDEX = re.compile(r"\[[0-9]+\]$")
 _CRD_DESCRIPTION = re.compile(
     r"spec\.versions\[[\w-]+\]\.schema\.openAPIV3Schema"
-    r"(?:\.properties\.\w+|\.items|\.additionalProperties)*+\.description"
+    r"(?>\.properties\.\w+|\.items|\.additionalProperties)*+\.description"
 )
-_IMAGE = re.compile(r"(?P<name>(?:[^/]*/)*+[^:@]+)[:@](?P<version>.+)")
+_IMAGE = re.compile(r"(?P<name>(?>[^/]*/)*+[^:@]+)[:@](?P<version>.+)")
 
 # A piece of a path up to and including the next dot that is not inside brackets.
-_PATH_STEP = re.compile(rf"(?:{BRACKETED_SEGMENT}|[^.])++\.?|\.")
+_PATH_STEP = re.compile(rf"(?>{BRACKETED_SEGMENT}|[^.])++\.?|\.")
 
 
 class Remark(NamedTuple):

@@ -38,7 +38,7 @@ _NAME_AND_VALUE = re.compile(
 _QUOTED_VALUE = re.compile(
     r"""
     (?P<fence>"{3}|'{3}) (?P<triple>.*?) (?=(?P=fence)|\Z) | \[\s*+(?=["']) (?P<list>[^\]]*+) |
-    "(?P<double>(?:[^"\\]|\\.)*+) | '(?P<single>(?:[^']|'')*+) | \\++"(?P<escaped>[^"\n]*+)
+    "(?P<double>(?>[^"\\]|\\.)*+) | '(?P<single>(?>[^']|'')*+) | \\++"(?P<escaped>[^"\n]*+)
     """,
     re.DOTALL | re.VERBOSE,
 )

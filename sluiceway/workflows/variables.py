@@ -13,7 +13,7 @@ from sluiceway.workflows.conditions import evaluate_condition
 from sluiceway.workflows.remarks import Remark
 from sluiceway.workflows.steps import Step, Workflow, get_job_steps
 
-_EXPRESSION = re.compile(r"\$\{\{((?:(?!\}\}|\$\{\{).)*+)\}\}", re.DOTALL)
+_EXPRESSION = re.compile(r"\$\{\{((?>(?!\}\}|\$\{\{).)*+)\}\}", re.DOTALL)
 _RUN_CONTEXT = re.compile(
     r"""(?<![\w.-])(?:
         github\.(?:sha|workflow_sha|run_\w+|actor\w*|triggering_actor|event_name|head_ref)\b

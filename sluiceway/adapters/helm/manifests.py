@@ -47,7 +47,7 @@ Event = Literal["install", "upgrade", "rollback", "delete"]
 _TEST_EVENTS = frozenset({"test", "test-success", "test-failure"})
 _SOURCE_COMMENT = re.compile(rf"# Source: ({CHART_FILE_PATTERN})")
 _DOCUMENT_SEPARATOR = re.compile(r"^---[^\n]*\n?", re.MULTILINE)
-_SPACE_AND_COMMENTS = re.compile(r"(?:[ \t\r\n\x85\u2028\u2029]++|#[^\r\n\x85\u2028\u2029]*+)*+")
+_SPACE_AND_COMMENTS = re.compile(r"(?>[ \t\r\n\x85\u2028\u2029]++|#[^\r\n\x85\u2028\u2029]*+)*+")
 
 
 class UnreadableManifest(UnreadableOutput):

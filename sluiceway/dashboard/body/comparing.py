@@ -55,7 +55,7 @@ _MANAGER_REMARK = re.compile(r" \((?:owned by|from) `[^`]*`\)$")
 _MANAGER_NAME = re.compile(r"(?<=- by )`[^`]*`$")
 _EDIT_SIGN = re.compile(r"(?<=  - `)[+-] ")
 _DRIFT_WORD = re.compile(r"(?<=  - )(?:added|removed) (?=`)")
-_LEGACY_MANAGER_LINE = re.compile(r"  - by `[^`]+`: (?P<fields>`[^`]+`(?:, `[^`]+`)*+)")
+_LEGACY_MANAGER_LINE = re.compile(r"  - by `[^`]+`: (?P<fields>`[^`]+`(?>, `[^`]+`)*+)")
 
 # Patterns for the text above a row.
 _FOLD_START = re.compile(r"<details(?: open)?>\??")
@@ -69,7 +69,7 @@ _BOX = re.compile(r"\[[ xX]\]")
 _HTML_TAG_START = re.compile(r"<[A-Za-z/?!]")
 _CLOSED_COMMENT = re.compile(r"^<!--[^<>`~\[]*-->|<!--[^<>`~\[\n]*-->", re.MULTILINE)
 """Only a comment at the start of a line can span several lines."""
-_ATTRIBUTES = r"""(?: [a-z-]+="[^"<>`\\\[\]]*")*+"""
+_ATTRIBUTES = r"""(?> [a-z-]+="[^"<>`\\\[\]]*")*+"""
 _CLOSED_HTML = re.compile(
     # An element without content, an autolink, or an inline element around plain text.
     rf"<(?:br|hr|img){_ATTRIBUTES} ?/?>"

@@ -26,7 +26,7 @@ _TEMPLATE_ACTION = re.compile(
     rb"""
     \{\{
     (?: -?\s?/\* .*? (?:\*/|\Z)                       # a comment, which is not captured
-      | ( (?: "(?:[^"\\\n]|\\.)*+"? | [^}] | \}(?!\}) )*+ )  # all up to a }} outside of a string
+      | ( (?> "(?>[^"\\\n]|\\.)*+"? | [^}] | \}(?!\}) )*+ )  # all up to a }} outside of a string
     )
     """,
     re.DOTALL | re.VERBOSE,

@@ -31,7 +31,7 @@ _MARK_AT_LINE_START = re.compile(f"[\n{UNICODE_BREAKS}]{BYTE_ORDER_MARK}")
 _CARRIAGE_RETURNS = re.compile(rb"\r(?:\r?\n)?")
 """CR CR LF is one line end too: kubectl removes one CR, and its parser removes the other."""
 
-_COMMENTS_AND_SPACE = re.compile(f"(?:[ \t\r\n{UNICODE_BREAKS}]++|#[^\r\n{UNICODE_BREAKS}]*+)*+")
+_COMMENTS_AND_SPACE = re.compile(f"(?>[ \t\r\n{UNICODE_BREAKS}]++|#[^\r\n{UNICODE_BREAKS}]*+)*+")
 
 _GO_WHITESPACE = (
     " \t\n\v\f\r\x85\xa0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a"

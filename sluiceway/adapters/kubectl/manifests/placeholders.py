@@ -22,7 +22,7 @@ from sluiceway.model.settings import SettingValue
 from sluiceway.model.text import join_names
 
 _PLACEHOLDER = re.compile(r"\$\{([A-Za-z_][A-Za-z0-9_]*)\}")
-_JSON_STRING = re.compile(r'(?P<string>"(?:[^"\\]|\\.)*+")(?P<colon>\s*+:)?')
+_JSON_STRING = re.compile(r'(?P<string>"(?>[^"\\]|\\.)*+")(?P<colon>\s*+:)?')
 _YAML_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 _INLINE_YAML_KEYS = frozenset(

@@ -51,7 +51,7 @@ _REMOVED_API_VERSION = re.compile(
 _IMAGE_WITH_PLACEHOLDER = re.compile(r"^ *+(?:- )?image: [^#\n]*?(?:\$[{A-Z]|\{\{)", re.MULTILINE)
 _CONTENT_LINE = re.compile(rb"^(?!---)[ \t]*+[^#\s]", re.MULTILINE)
 _KIND_LINE = re.compile(rb"^kind:", re.MULTILINE)
-_SPEC_BLOCK = re.compile(r"^spec:\n(?:(?:[ #].*+)?+\n)*+", re.MULTILINE)
+_SPEC_BLOCK = re.compile(r"^spec:\n(?>(?>[ #].*+)?+\n)*+", re.MULTILINE)
 
 
 class Scanner:

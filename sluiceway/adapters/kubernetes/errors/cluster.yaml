@@ -16,7 +16,7 @@
 #   <end>         after the whole error
 parts:
   # Quoted text in place of a name that is not a valid name. It is never captured: it may be a misplaced value.
-  odd name: '(?:[^"\\\n]|\\.){0,2000}+'
+  odd name: '(?>[^"\\\n]|\\.){0,2000}+'
   quoted: '"[^"\n]{0,400}"'
   program: '(?:[^\n:]{0,1000}/)?(?P<program>[\w.+ -]{1,200})'
   login: '<unanswered>getting credentials: '
@@ -95,7 +95,7 @@ refusals:
       - '<invalid>:(?: spec: Forbidden: (?:updates to statefulset spec for|pod updates may not change) fields other|'
       - ' [A-Za-z.]{1,80}: Forbidden: (?:[A-Za-z.]{1,80} is immutable after creation|updates to [A-Za-z]{1,80} are |'
       - 'may not be changed in an update|pod updates may not add )|'
-      - '(?:[^"\n]|"(?:[^"\\\n]|\\.)*+"?+|\n\* )*?: (?:field is immutable(?: when `immutable` is set)?|'
+      - '(?:[^"\n]|"(?>[^"\\\n]|\\.)*+"?+|\n\* )*?: (?:field is immutable(?: when `immutable` is set)?|'
       - 'may not change once set|cannot change roleRef)<end>)'
     detail: immutable-field
     what: "{kind} {object} would change a field that can't be changed in place"

@@ -13,7 +13,7 @@ from sluiceway.job_log.gaps import LINE_CUT_NOTE, OUTPUT_CUT_NOTE, Gap
 
 # The patterns are compiled on first use, because most commands write nothing to stderr.
 
-_STRING = r'"(?:[^"\\]|\\.)*+"'
+_STRING = r'"(?>[^"\\]|\\.)*+"'
 
 _DETACHED = r"(?<![\w\])}{$])"
 """Before a bracket that is not part of a path (``labels["a"]``), a regex or a template."""
@@ -30,7 +30,7 @@ _BRACKETED_VALUE_STARTS = (
     # A string that contains JSON.
     r'"[{\[]{1,9}\\"',
     # A map in JSON or Python.
-    r"""\{\s*+\\*+(?:"[^"]{0,400}"|"(?:[^"\\]|\\.){0,400}+"|'[^']{0,400}')\s*+:""",
+    r"""\{\s*+\\*+(?:"[^"]{0,400}"|"(?>[^"\\]|\\.){0,400}+"|'[^']{0,400}')\s*+:""",
     # A list of strings, except for Pod Security's advice `drop=["ALL"]`.
     rf"""{_DETACHED}(?<!drop=)\[[\[{{ ]{{0,9}}\\*+["']""",
     # Go's %#v, which follows the name of a type.
@@ -38,9 +38,9 @@ _BRACKETED_VALUE_STARTS = (
     # A JSON list that starts with something other than a string.
     rf"{_DETACHED}\[{{1,9}}(?:-?\d[\d.]*+|true|false|null|\]|\{{\}})\]*+,",
     # Go's %v of a list of words.
-    rf"{_DETACHED}\[[^\s\[\]{{'\",]++(?<!:)(?: [^\s\[\]{{'\",]++(?<!:))++\]",
+    rf"{_DETACHED}\[[^\s\[\]{{'\",]++(?<!:)(?> [^\s\[\]{{'\",]++(?<!:))++\]",
     # A list of words with commas, as in the message of a policy.
-    rf"{_DETACHED}\[[^\s\[\],]++(?:, ?[^\s\[\],]++)++\](?![*+{{])",
+    rf"{_DETACHED}\[[^\s\[\],]++(?>, ?[^\s\[\],]++)++\](?![*+{{])",
 )
 """The starts of values that end at their closing bracket."""
 
@@ -74,10 +74,10 @@ _VALUE_START = "|".join(
 )
 
 _SCALAR = rf"{_STRING}|(?:-?\d[\d.e+-]*+|true|false)(?=$|[:,\]])"
-_GO_TYPE = r"(?:[&*\w.]|\[\](?=[\w*])|\[string\]| \{\})*+(?=[{\[(])"
+_GO_TYPE = r"(?>[&*\w.]|\[\](?=[\w*])|\[string\]| \{\})*+(?=[{\[(])"
 """The name of a Go type before an opening bracket. It may be empty."""
 _REFUSED_VALUE_START = rf'["\\\d-]|{_SCALAR}|{_GO_TYPE}'
-_STRING_QUOTE_OR_BRACKET = rf"""{_STRING}|'(?:[^'\\]|\\.)*+'|["'{{}}\[\]()]"""
+_STRING_QUOTE_OR_BRACKET = rf"""{_STRING}|'(?>[^'\\]|\\.)*+'|["'{{}}\[\]()]"""
 
 _LOG_RECORD = (
     r"(?:Error: [\w .-]{1,200}: exit status \d+: )?"

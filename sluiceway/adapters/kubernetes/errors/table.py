@@ -28,7 +28,7 @@ LOGIN_FAILED = (
 
 # A field path, followed by the type of its validation error.
 _INVALID_FIELD = (
-    r"([A-Za-z](?:[A-Za-z0-9_./-]|\[[^\[\]]{0,400}+\]){0,300}+): "
+    r"([A-Za-z](?>[A-Za-z0-9_./-]|\[[^\[\]]{0,400}+\]){0,300}+): "
     r"(?:(?:Invalid|Required|Unsupported|Duplicate) value|Forbidden|Not found"
     r"|Too (?:long|short|many|few))"
 )

@@ -24,7 +24,7 @@ Scope = tuple[str, ...]
 Head = tuple[str, ...]
 """The type and the labels of a top-level block."""
 
-INSTANCE_KEY = re.compile(r'\[(?:"(?:[^"\\]|\\.)*+"|[0-9]++)\]')
+INSTANCE_KEY = re.compile(r'\[(?:"(?>[^"\\]|\\.)*+"|[0-9]++)\]')
 """The ``["key"]`` or ``[0]`` in an address."""
 
 _REPETITION_ARGUMENTS = ("for_each", "count")

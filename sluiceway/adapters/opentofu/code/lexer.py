@@ -39,7 +39,7 @@ _GO_WHITESPACE = (
 _BYTE_ORDER_MARK = "\ufeff"
 
 # An identifier, in which any non-ASCII character except whitespace counts as a letter.
-_NAME = r"(?:[^\W\d]|[^\x00-\x7f\s])(?:[\w-]|[^\x00-\x7f\s])*+"
+_NAME = r"(?:[^\W\d]|[^\x00-\x7f\s])(?>[\w-]|[^\x00-\x7f\s])*+"
 
 # One token of code. The name of the group that matches is the token's kind.
 _CODE_TOKEN = re.compile(
@@ -53,10 +53,10 @@ _CODE_TOKEN = re.compile(
 )
 
 # Literal text up to the closing quote, the end of the line, an interpolation or a directive.
-_QUOTED_TEXT = re.compile(r'(?:[^\\"\n$%]++|\\.?|\$\$\{|%%\{|[$%](?!\{))*+')
+_QUOTED_TEXT = re.compile(r'(?>[^\\"\n$%]++|\\.?|\$\$\{|%%\{|[$%](?!\{))*+')
 
 # Literal text up to and including the end of the line, or up to an interpolation or a directive.
-_PLAIN_TEXT = re.compile(r"(?:[^\n$%]++|\$\$\{|%%\{|[$%](?!\{))*+\n?")
+_PLAIN_TEXT = re.compile(r"(?>[^\n$%]++|\$\$\{|%%\{|[$%](?!\{))*+\n?")
 
 # A Unicode escape, or one of _SIMPLE_ESCAPES.
 _ESCAPE = re.compile(

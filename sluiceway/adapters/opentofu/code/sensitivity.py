@@ -27,12 +27,12 @@ SensitiveNames = Callable[[str, str], Container[str] | None]
 # A reference such as `data.aws_ami.web[0].id`, or the name of a function that is called.
 _REFERENCE = re.compile(
     r"""(?<![\w.])
-        (?P<kind>(?:data|ephemeral)\.)?+
+        (?>(?P<kind>(?:data|ephemeral)\.))?+
         (?P<root>[^\W\d][\w-]*+)
-        (?:\.(?P<name>[\w-]++))?+
+        (?>\.(?P<name>[\w-]++))?+
         # Only look ahead from here, because an index can contain further references.
         (?=
-            (?:\[[^\[\]]{0,200}+\]|\.\*|\.[0-9]++)?+\.(?P<attribute>[^\W\d][\w-]*+)
+            (?>\[[^\[\]]{0,200}+\]|\.\*|\.[0-9]++)?+\.(?P<attribute>[^\W\d][\w-]*+)
           | (?P<call>\()
         )?""",
     re.VERBOSE,

@@ -20,7 +20,7 @@ from sluiceway.adapters.opentofu.code.modules import parse_body, read_text
 UNIT_FILES = frozenset({"terragrunt.hcl", "terragrunt.hcl.json", "terragrunt.stack.hcl"})
 
 # The start of a remote source, such as `git::https://`, `git@` or `github.com/`.
-REMOTE_PREFIX = re.compile(r"(?:\w++::)?(?:\w++://|git@|[\w-]++(?:\.[\w-]++)++/)")
+REMOTE_PREFIX = re.compile(r"(?:\w++::)?(?:\w++://|git@|[\w-]++(?>\.[\w-]++)++/)")
 # The start of a reference to a local of another file, such as `include.root.locals.`.
 _INCLUDED_LOCAL = re.compile(r"\b(?:include|local)\.[\w-]++\.locals\.")
 

@@ -35,7 +35,7 @@ _TYPE_ERROR_SUMMARY = re.compile(
     r"|Iteration over (?:null|non-iterable) value$|Invalid for_each set argument$"
 )
 
-_QUOTED_STRING = re.compile(r'"((?:[^"\\]|\\.)*+)"?', re.DOTALL)
+_QUOTED_STRING = re.compile(r'"((?>[^"\\]|\\.)*+)"?', re.DOTALL)
 
 # After these words, a quoted string names a parameter, a function or a file.
 _BEFORE_NAME = re.compile(r"(?:value for|to function|exists at) $")
