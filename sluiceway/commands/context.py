@@ -11,12 +11,12 @@ from typing import TextIO, cast
 from sluiceway import __version__
 from sluiceway.adapters.base import working_directory
 from sluiceway.commands.arguments import Arguments, UsageProblem
+from sluiceway.commands.env_file_loader import EnvFileLoader
 from sluiceway.commands.errors import exception_reason, safe_traceback
-from sluiceway.commands.open_dependencies import complete_dependencies
 from sluiceway.commands.output import Output
 from sluiceway.commands.progress import LogProgress, Progress, TerminalProgress
 from sluiceway.commands.project import Project, annotate_problems, open_project
-from sluiceway.commands.stack_variables import EnvFileLoader
+from sluiceway.commands.tool_dependencies import complete_dependencies
 from sluiceway.job_log.log import JobLog
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from sluiceway.commands import deploy, diff, preview
+from sluiceway.commands.approvers import Approver
 from sluiceway.commands.arguments import Arguments, DemoCommand, Exit
 from sluiceway.commands.context import open_context
 from sluiceway.commands.output import Output
@@ -207,7 +208,7 @@ def _parse_version(directory: Path) -> list[int]:
     return [int(number) for number in re.findall(r"\d+", directory.name)]
 
 
-class _DemoApprover(deploy.Approver):
+class _DemoApprover(Approver):
     """Shows a row and the command that deploys it, and approves it without asking."""
 
     def __call__(self, row: Row) -> Decision:

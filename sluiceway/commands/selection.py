@@ -60,7 +60,7 @@ def _filter_by_target(
 def _filter_by_changes(context: CommandContext, stacks: Sequence[Stack], ref: str) -> list[Stack]:
     # Most commands need neither git nor the rules of a push.
     from sluiceway.commands.changed_files import list_changed_files  # noqa: PLC0415
-    from sluiceway.commands.stack_files import find_touched_stacks  # noqa: PLC0415
+    from sluiceway.commands.touched_stacks import find_touched_stacks  # noqa: PLC0415
 
     directory, files = list_changed_files(context, ref)
     touched = find_touched_stacks([context.project], directory, files)

@@ -23,15 +23,11 @@ from sluiceway.runs.claims import ObjectKeys, Store, list_object_keys
 from sluiceway.runs.dependencies import DependencyGraph
 from sluiceway.runs.destroy import list_dependents
 from sluiceway.runs.job import Job
-from sluiceway.runs.preview import (
-    NO_OBSERVER,
-    Observer,
-    PreviewResult,
+from sluiceway.runs.preview import NO_OBSERVER, Observer, PreviewResult, preview_stack, run_preview
+from sluiceway.runs.rows import (
     add_new_notes,
     build_failed_row,
     excuse_discovered_stack,
-    preview_stack,
-    run_preview,
 )
 from sluiceway.runs.scheduling import run_when_ready
 

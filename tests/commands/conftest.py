@@ -15,7 +15,7 @@ from jsonschema import Draft202012Validator
 
 from sluiceway.adapters import registry
 from sluiceway.cli import run
-from sluiceway.commands import deploy
+from sluiceway.commands import approvers
 from sluiceway.reports.schema import output_schema
 from tests import fakes
 from tests.fakes import FakeAdapter
@@ -105,7 +105,7 @@ class Terminal:
                 os.write(self.master, pending_input.pop(0))
             return select.select(*arguments)
 
-        self.patch.setattr(deploy, "select", SimpleNamespace(select=select_with_answer))
+        self.patch.setattr(approvers, "select", SimpleNamespace(select=select_with_answer))
 
 
 @pytest.fixture

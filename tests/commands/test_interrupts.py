@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from sluiceway.commands import deploy
+from sluiceway.commands import approvers
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
@@ -64,7 +64,7 @@ def test_interrupted_prompt_deploys_nothing(program, terminal, monkeypatch):
 
     program.adapter.previews = {"web": (UPDATE,)}
     terminal.types("")
-    monkeypatch.setattr(deploy, "select", SimpleNamespace(select=interrupted))
+    monkeypatch.setattr(approvers, "select", SimpleNamespace(select=interrupted))
     ended = program("deploy", "web")
     assert ended.code == 128 + signal.SIGINT
     assert "REFUSED   web" in ended.out.partition("[y/N]")[2]

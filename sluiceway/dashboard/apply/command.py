@@ -16,7 +16,7 @@ from sluiceway.dashboard.apply.display import DeployResult, show_result
 from sluiceway.dashboard.apply.gate import Gate
 from sluiceway.dashboard.apply.tracing import NO_TICK, Untraced, trace_to_push, trace_to_tick
 from sluiceway.dashboard.body import describe_failure
-from sluiceway.dashboard.body.remarks import describe_blocker
+from sluiceway.dashboard.body.rule_lines import describe_blocker
 from sluiceway.dashboard.commits.freshness import (
     OUTDATED,
     TICK_AGAIN,

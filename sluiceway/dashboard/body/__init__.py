@@ -3,7 +3,7 @@
 This package is pure. It uses no network, clock, environment or file.
 
 - ``markers``, ``rows`` and ``board`` define the data that a body stores.
-- ``drawing`` turns a preview into a row, with the help of ``remarks`` and ``redaction``.
+- ``drawing`` turns a preview into a row, with the help of ``rule_lines`` and ``redaction``.
 - ``building`` turns a board into a body.
 - ``parsing`` reads a body back, and ``merging`` combines concurrent edits of it.
 - ``ticks`` finds out who ticked a box, and ``authorship`` whether our bot drew that row.

@@ -22,7 +22,6 @@ from sluiceway.dashboard.body.formatting import (
 )
 from sluiceway.dashboard.body.markers import Marker, format_timestamp
 from sluiceway.dashboard.body.redaction import PublicReason, redact_failure, redact_reason
-from sluiceway.dashboard.body.remarks import list_remarks, summarise_notes
 from sluiceway.dashboard.body.rows import (
     BULLET,
     DEPLOYABLE_STATES,
@@ -37,6 +36,7 @@ from sluiceway.dashboard.body.rows import (
     get_failure_keys,
     utf16_length,
 )
+from sluiceway.dashboard.body.rule_lines import list_remarks
 from sluiceway.model.notes import (
     BLOCKED,
     CLUSTER_NOT_TIED,
@@ -60,6 +60,12 @@ from sluiceway.reports.view import ObjectView, RowView
 
 _MAX_NAMED_DEPENDENCIES = 3
 """A queued row that waits for more stacks only counts them."""
+_NOTE_GISTS = {
+    VALUES_NOT_COVERED: "A tick does not cover values.",
+    CLUSTER_NOT_TIED: "A tick is tied to no cluster.",
+    NEEDS_APPROVAL: "It does not go out by rule.",
+}
+"""These notes say what a tick guarantees or why one is needed, so their gist always stays."""
 
 
 class RowForms(NamedTuple):
@@ -382,7 +388,7 @@ class _RowDrawer:
         if not notes:
             return []
         if only_count:
-            return [summarise_notes(notes)]
+            return [_summarise_notes(notes)]
         sentences = [translate_commands(note, self._settings) for note in notes]
         return [f"- Note: {format_message(sentence)}" for sentence in sentences]
 
@@ -422,3 +428,10 @@ def _format_fold(title: str, lines: Iterable[str] | None) -> list[str]:
         return ["", f"{title}, not listed here."]
     # GitHub only renders Markdown inside the block if blank lines surround it.
     return ["", f"<details><summary>{title}</summary>", "", *lines, "", "</details>"]
+
+
+def _summarise_notes(notes: Sequence[str]) -> str:
+    """Return the one line that replaces a row's notes."""
+    note_ids = set(map(get_note_id, notes))
+    gists = [gist for note_id, gist in _NOTE_GISTS.items() if note_id in note_ids]
+    return " ".join([f"- {format_count(len(notes), 'note')}, not listed here.", *gists])

@@ -12,7 +12,7 @@ If GitHub can't list the changed files, all stacks count as changed.
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
-from sluiceway.commands.stack_files import TouchedStacks, find_touched_stacks
+from sluiceway.commands.touched_stacks import TouchedStacks, find_touched_stacks
 from sluiceway.dashboard.body import Board, PublicReason, Root, find_missing_stacks
 from sluiceway.dashboard.errors import Unreachable
 from sluiceway.dashboard.workflow.events import was_triggered_after_tick

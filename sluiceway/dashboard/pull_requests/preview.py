@@ -17,7 +17,7 @@ from sluiceway.commands.context import CommandContext, open_context
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.commands.output import Output
 from sluiceway.commands.project import ConfigProblems, Project, open_project
-from sluiceway.commands.stack_files import TouchedStacks, find_touched_stacks
+from sluiceway.commands.touched_stacks import TouchedStacks, find_touched_stacks
 from sluiceway.config import Config
 from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.dashboard.errors import DashboardError

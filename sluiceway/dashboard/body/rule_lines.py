@@ -3,31 +3,21 @@
 Each has a brief form without names, for a redacted or a shortened row.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from sluiceway.dashboard.body.formatting import BodySettings, code_span, format_message
 from sluiceway.model.notes import (
     BLOCKED,
-    CLUSTER_NOT_TIED,
-    NEEDS_APPROVAL,
-    VALUES_NOT_COVERED,
     get_note_id,
 )
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.rows import AwaitedOutput, Blocker, Row
-from sluiceway.model.text import format_count
 
 _BRIEF_BLOCKERS: dict[Blocker, str] = {
     "hold": "The stack is on hold (`hold`).",
     "protect": "A deploy would remove a protected object (`protect`).",
     "destroy": "Another stack still needs what it would remove (`destroy`).",
 }
-_NOTE_GISTS = {
-    VALUES_NOT_COVERED: "A tick does not cover values.",
-    CLUSTER_NOT_TIED: "A tick is tied to no cluster.",
-    NEEDS_APPROVAL: "It does not go out by rule.",
-}
-"""These notes say what a tick guarantees or why one is needed, so their gist always stays."""
 
 
 def list_remarks(row: Row, settings: BodySettings, *, rule_run: str, brief: bool) -> Iterator[str]:
@@ -59,13 +49,6 @@ def describe_blocker(row: Row, *, brief: bool) -> list[str]:
         return []
     notes = [note for note in row.notes if get_note_id(note) == BLOCKED]
     return notes if notes and not brief else [_BRIEF_BLOCKERS[row.blocked_by]]
-
-
-def summarise_notes(notes: Sequence[str]) -> str:
-    """Return the one line that replaces a row's notes."""
-    note_ids = set(map(get_note_id, notes))
-    gists = [gist for note_id, gist in _NOTE_GISTS.items() if note_id in note_ids]
-    return " ".join([f"- {format_count(len(notes), 'note')}, not listed here.", *gists])
 
 
 def _describe_awaited_output(awaited: AwaitedOutput) -> str:

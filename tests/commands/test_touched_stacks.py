@@ -6,7 +6,7 @@ import pytest
 
 from sluiceway.commands.arguments import Arguments
 from sluiceway.commands.project import ConfigProblems, Project, open_project
-from sluiceway.commands.stack_files import find_touched_stacks
+from sluiceway.commands.touched_stacks import find_touched_stacks
 
 
 def chart(name: str, needs: str = "") -> str:

@@ -1,0 +1,144 @@
+"""Builds a stack's row from the adapter's preview, or from its failure."""
+
+from collections.abc import Iterable
+from contextlib import nullcontext
+from dataclasses import replace
+
+from sluiceway.adapters.base import Preview
+from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
+from sluiceway.model.globs import make_glob
+from sluiceway.model.hashing import diff_hash, drop_shown_values
+from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note
+from sluiceway.model.reasons import Reason, unreadable
+from sluiceway.model.results import Failure
+from sluiceway.model.rows import Row
+from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
+from sluiceway.model.stacks import Stack
+from sluiceway.runs.job import Settings
+from sluiceway.runs.settings import seal_outputs
+
+
+def build_row(stack: Stack, preview: Preview) -> Row:
+    changes = sort_changes(preview.diff.changes)
+    return Row(
+        stack.id,
+        stack.tool,
+        "pending" if changes else "in-sync",
+        hash=compute_hash(stack, preview, changes),
+        changes=changes,
+        notes=preview.notes,
+        upkeep=preview.upkeep,
+        footprint=preview.footprint,
+        running=preview.running,
+        changed_outputs=preview.changed_outputs,
+        destroys=stack.destroy,
+        target_name=stack.target,
+        facts=preview.facts,
+    )
+
+
+def build_failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> Row:
+    """Build the row of a stack whose preview failed or waits. It is not checked for drift."""
+    return Row(
+        stack.id,
+        stack.tool,
+        "waiting" if failure.waits_for else "preview-failed",
+        drift=() if drift else None,
+        drift_checked=False if drift else None,
+        notes=failure.notes,
+        reason=None if failure.waits_for else failure.reason,
+        waits_for=failure.waits_for,
+        target_name=stack.target,
+        destroys=stack.destroy,
+    )
+
+
+def compute_hash(
+    stack: Stack, preview: Preview, changes: tuple[Change, ...], drift: tuple[Change, ...] = ()
+) -> str:
+    return replace(preview, diff=Diff(stack.id, changes)).hash_with(drift)
+
+
+def add_new_notes(row: Row, notes: Iterable[str]) -> Row:
+    """Append notes to the row, and drop duplicates."""
+    return replace(row, notes=tuple(dict.fromkeys((*row.notes, *notes))))
+
+
+def keep_secrets_out_of_hash(row: Row, preview: Preview, unmasked_diff: Diff) -> Row:
+    """Hash the row without its shown values if one was masked and the seals have no key.
+
+    Otherwise anyone could test guesses of the masked secret against the public hash.
+    """
+    seals = preview.seals
+    if not row.hash or seals is None or seals.digests is not None:
+        return row
+
+    masked_changes = (*row.changes, *(row.drift or ()))
+    unmasked_changes = (*unmasked_diff.changes, *unmasked_diff.drift)
+    pairs = zip(masked_changes, unmasked_changes, strict=True)
+    if all(masked.values == unmasked.values for masked, unmasked in pairs):
+        return row
+
+    diff = replace(drop_shown_values(unmasked_diff), seal=seals.over(()))
+    return replace(row, hash=diff_hash(diff))
+
+
+def note_limits_of_approval(row: Row, preview: Preview) -> Row:
+    """Add a note if an approval of the row would cover no values, or be tied to no cluster."""
+    seals = preview.seals
+    if row.hash is None or row.state == "in-sync" or seals is None:
+        return row
+
+    row = replace(row, covers_values=seals.digests is not None)
+    notes = []
+    if seals.digests is None:
+        notes.append(Note(f"{NOT_COVERED}: {seals.why}", VALUES_NOT_COVERED))
+    if seals.tied is False:
+        notes.append(Note(NOT_TIED, CLUSTER_NOT_TIED))
+    return add_new_notes(row, notes)
+
+
+def excuse_discovered_stack(row: Row, stack: Stack) -> Row:
+    """Keep a stack that has no entry in ``sluiceway.yaml`` from failing the run.
+
+    If no entry uses the stack's tool (origin ``unasked``), every failure is excused, because
+    missing credentials can look like any other error. Otherwise only a missing tool or login is.
+    """
+    reason = row.reason or row.drift_reason
+    if reason is None:
+        return row
+    is_excused = stack.origin == "unasked" or (
+        stack.origin == "found" and _is_setup_problem(reason)
+    )
+    if not is_excused:
+        return row
+
+    note = (
+        "This does not fail the run, because the stack has no entry in sluiceway.yaml. Add one to "
+        f'make it count, or leave it out with `ignore: ["{make_glob(stack.id)}"]`.'
+    )
+    return replace(row, excused=True, notes=(*row.notes, note))
+
+
+def _is_setup_problem(reason: Reason) -> bool:
+    is_logged_out = reason.detail == "denied" and "login" in reason.names
+    return is_logged_out or reason.kind in ("tool-missing", "tool-too-old")
+
+
+def reject_duplicate_addresses(preview: Preview) -> Preview | Failure:
+    address = repeated_address(preview.diff.changes)
+    if address is None:
+        return preview
+    close_plan(preview)
+    return Failure(unreadable(address, "one change at each address"))
+
+
+def cover_outputs(preview: Preview, settings: Settings) -> Preview:
+    if preview.seals is None:
+        return preview
+    return replace(preview, seals=seal_outputs(preview.seals, settings))
+
+
+def close_plan(preview: Preview) -> None:
+    with preview.plan or nullcontext():
+        pass
