@@ -1,6 +1,7 @@
-"""Decides whether ``autoDeploy`` lets a row go out without an approval.
+"""Decides whether ``autoDeploy`` allows deploying a row without an approval.
 
-Each function that finds an obstacle returns it as the end of a sentence, for the row's note.
+Each ``_check`` function yields the reasons why it does not. A reason completes the sentence "This
+row needs an approval: …".
 """
 
 import json
@@ -8,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
 from sluiceway.model.changes import Change
-from sluiceway.model.facts import Facts
+from sluiceway.model.facts import Collateral, Facts
 from sluiceway.model.globs import make_glob, name_matches
 from sluiceway.model.protection import is_change_protected, is_protected
 from sluiceway.model.rows import Row
@@ -30,13 +31,14 @@ def find_need_for_approval(row: Row, stack: Stack, deploys_disabled_by: str = ""
         return "`autoDeploy` never destroys a stack"
     if row.facts is None:
         return f"the adapter for {row.tool} does not report what `autoDeploy` needs to know"
-    return next(_find_obstacles(row, row.facts, stack.rules), None)
+    return next(_check_all(row, row.facts, stack.rules), None)
 
 
-def _find_obstacles(row: Row, facts: Facts, rules: Rules) -> Iterator[str]:
-    yield from _find_row_obstacles(row, facts)
+def _check_all(row: Row, facts: Facts, rules: Rules) -> Iterator[str]:
+    # No item of `autoDeploy` can allow what the first two checks find.
+    yield from _check_row(row, facts)
     for change in row.changes:
-        yield from _find_forbidden_traits(change, facts, rules)
+        yield from _check_change(change, facts, rules)
 
     items = rules.auto_deploy or ()
     for change in row.changes:
@@ -49,10 +51,10 @@ def _find_obstacles(row: Row, facts: Facts, rules: Rules) -> Iterator[str]:
                 f"it runs code ({code_type}), and no item of `autoDeploy` names that type. "
                 f"To allow it, add `{_write_item('create', code_type)}`"
             )
-    yield from _find_collateral_obstacles(facts, rules)
+    yield from _check_collateral(facts, rules)
 
 
-def _find_row_obstacles(row: Row, facts: Facts) -> Iterator[str]:
+def _check_row(row: Row, facts: Facts) -> Iterator[str]:
     if facts.is_first_deploy:
         yield "`autoDeploy` never does a stack's first deploy"
     if row.drift or row.refreshed or not row.changes:
@@ -65,7 +67,7 @@ def _find_row_obstacles(row: Row, facts: Facts) -> Iterator[str]:
         yield "its hash does not cover values"
 
 
-def _find_forbidden_traits(change: Change, facts: Facts, rules: Rules) -> Iterator[str]:
+def _check_change(change: Change, facts: Facts, rules: Rules) -> Iterator[str]:
     if is_change_protected(change, facts, rules):
         yield f"{change.address} is protected"
     if change.unchecked:
@@ -78,18 +80,24 @@ def _find_forbidden_traits(change: Change, facts: Facts, rules: Rules) -> Iterat
         yield f"the update of {change.address} names no field that the code sets"
 
 
-def _find_collateral_obstacles(facts: Facts, rules: Rules) -> Iterator[str]:
-    """Treat what a change takes along as a delete. Code that runs replaces its earlier run."""
+def _check_collateral(facts: Facts, rules: Rules) -> Iterator[str]:
     for address, objects in facts.collateral.items():
         if objects is None:
             yield f"what is deleted along with {address} can't be read"
         for obj in objects or ():
-            delete = Change(obj.address, obj.type, obj.address, "delete")
-            is_allowed = obj.type in facts.code_types or any(
-                _matches(item, delete) for item in rules.auto_deploy or ()
-            )
-            if is_protected(rules, obj.type, obj.address) or not is_allowed:
+            if not _may_delete_collateral(obj, facts, rules):
                 yield f"it deletes {obj.address} along with {address}"
+
+
+def _may_delete_collateral(obj: Collateral, facts: Facts, rules: Rules) -> bool:
+    """Check an object that is deleted as a side effect as if the row listed that delete."""
+    if is_protected(rules, obj.type, obj.address):
+        return False
+    # A hook or a Job replaces its own earlier run, and an item already has to name its type.
+    if obj.type in facts.code_types:
+        return True
+    delete = Change(obj.address, obj.type, obj.address, "delete")
+    return any(_matches(item, delete) for item in rules.auto_deploy or ())
 
 
 def _matches(item: AutoDeployRule, change: Change) -> bool:
@@ -101,6 +109,7 @@ def _matches(item: AutoDeployRule, change: Change) -> bool:
 
 
 def _has_stated_keys(change: Change) -> bool:
+    """Check that the code sets at least one of the changed keys."""
     return not set(change.changed_keys).issubset(change.computed_keys)
 
 
@@ -111,7 +120,7 @@ def _matches_op_and_type(item: AutoDeployRule, change: Change) -> bool:
 
 
 def _names_type(item: AutoDeployRule, code_type: str) -> bool:
-    """Check for a matching glob. One of only wildcards matches every type, but names none."""
+    """Check that the item's ``type`` matches, and consists of more than wildcards."""
     glob = item.type or ""
     return bool(glob.strip("*?/")) and name_matches(glob, code_type)
 
@@ -119,10 +128,14 @@ def _names_type(item: AutoDeployRule, code_type: str) -> bool:
 def _list_unmatched_keys(change: Change, patterns: tuple[str, ...]) -> list[str]:
     """Return the keys that the code sets, and that no pattern matches by index or by name."""
     is_listed = _compile_patterns(patterns)
+    # The path of an edit has the names of list items, whereas a key has their indexes.
     matched_by_name: set[str] = set()
     unmatched_by_name: set[str] = set()
     for edit in change.edits:
-        (matched_by_name if is_listed(edit.path) else unmatched_by_name).update(edit.keys)
+        if is_listed(edit.path):
+            matched_by_name.update(edit.keys)
+        else:
+            unmatched_by_name.update(edit.keys)
 
     # If the items of a list have shifted, one key can belong to several edits.
     exempt = (matched_by_name - unmatched_by_name).union(change.computed_keys)
@@ -136,7 +149,7 @@ def _compile_patterns(patterns: tuple[str, ...]) -> ShowValues:
 
 def _explain_unmatched(change: Change, items: Sequence[AutoDeployRule]) -> str:
     subject = f"no item of `autoDeploy` matches the {change.op} of {change.address}"
-    keys = _list_unmatched_keys(change, ()) if change.op == "update" else []
+    keys = _list_unmatched_keys(change, patterns=()) if change.op == "update" else []
 
     # Name only the keys that the closest item lacks.
     missing_keys = keys

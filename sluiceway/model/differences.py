@@ -32,9 +32,8 @@ def split_at_differences(old: str, new: str) -> tuple[list[str], list[str]]:
     """Split both strings into parts that are in turn common and different. The first is common."""
     start, end = count_common_words(old, new)
     old_middle, new_middle = old[start : len(old) - end], new[start : len(new) - end]
-    if max(len(old_middle), len(new_middle)) > _MIN_LENGTH_TO_SPLIT and (
-        parts := _split_by_words(old, new)
-    ):
+    is_long = max(len(old_middle), len(new_middle)) > _MIN_LENGTH_TO_SPLIT
+    if is_long and (parts := _split_by_words(old, new)):
         return parts
     prefix, suffix = old[:start], old[len(old) - end :]
     return [prefix, old_middle, suffix], [prefix, new_middle, suffix]
@@ -45,15 +44,19 @@ def _split_by_words(old: str, new: str) -> tuple[list[str], list[str]] | None:
     old_words, new_words = _TOKEN.findall(old), _TOKEN.findall(new)
     if len(old_words) * len(new_words) > _MAX_COMPARISONS:
         return None
-    steps = SequenceMatcher(None, old_words, new_words, autojunk=False).get_opcodes()
-    if not 1 < sum(tag != "equal" for tag, *_ in steps) <= _MAX_DIFFERENCES:
+    opcodes = SequenceMatcher(None, old_words, new_words, autojunk=False).get_opcodes()
+    tags = [tag for tag, *_ in opcodes]
+    difference_count = len(tags) - tags.count("equal")
+    if not 1 < difference_count <= _MAX_DIFFERENCES:
         return None
 
-    first = [] if steps[0][0] == "equal" else [""]
-    return (
-        first + ["".join(old_words[start:end]) for _, start, end, _, _ in steps],
-        first + ["".join(new_words[start:end]) for _, _, _, start, end in steps],
-    )
+    # The first part has to be a common one, even if it is empty.
+    old_parts = [] if tags[0] == "equal" else [""]
+    new_parts = old_parts.copy()
+    for _, old_start, old_end, new_start, new_end in opcodes:
+        old_parts.append("".join(old_words[old_start:old_end]))
+        new_parts.append("".join(new_words[new_start:new_end]))
+    return old_parts, new_parts
 
 
 def _count_common_start(old: str, new: str) -> int:
@@ -67,6 +70,6 @@ def _count_common_start(old: str, new: str) -> int:
 
 
 def _count_word_characters(text: str) -> int:
-    """Count to the end of a word or a version. In a longer run, any place is as good."""
+    """Return the length of the word or version that starts ``text``, or 0 if it is very long."""
     length = len(list(takewhile(lambda char: char.isalnum() or char == ".", text)))
     return length if length < _MAX_WORD_LENGTH else 0

@@ -19,13 +19,13 @@ class Facts:
     """What a deploy does beyond the changes of its row. None of it is hashed."""
 
     is_first_deploy: bool
-    """Whether the stack has never been deployed here, or that can't be told."""
+    """True if the stack has never been deployed here, or if that is unknown."""
     code_types: tuple[str, ...] = ()
-    """The types of all that runs code during the deploy: provisioners, actions, Jobs and hooks."""
+    """The types that run code during the deploy: provisioners, actions, Jobs and hooks."""
     overwritten: tuple[str, ...] = ()
     """The addresses at which the deploy undoes a change or a delete that was made by hand."""
     collateral: Mapping[str, tuple[Collateral, ...] | None] = field(default_factory=dict)
-    """What each change takes along, by its address. None means that it could not be read."""
+    """The objects that each change also deletes, by its address. None if they can't be read."""
     previous_types: Mapping[str, str] = field(default_factory=dict)
     """The former type of each object that a move gives another type, by its new address."""
     taken_over: tuple[str, ...] = ()

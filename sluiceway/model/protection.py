@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterator
+from itertools import product
 from typing import NamedTuple
 
 from sluiceway.model.changes import Change
@@ -17,6 +18,8 @@ _NO_FACTS = Facts(is_first_deploy=True)
 
 
 class _Loss(NamedTuple):
+    """A protected object that a deploy would destroy, or move out of its protection."""
+
     address: str
     """What ``unprotect`` has to list in order to allow it."""
     description: str
@@ -34,17 +37,19 @@ def explain_protected_losses(row: Row, stack: Stack) -> str:
 
     described = join_names([loss.description for loss in losses], _MAX_DESCRIBED_LOSSES)
     addresses = list(dict.fromkeys(loss.address for loss in losses))
-    suggested = json.dumps(addresses[:_MAX_SUGGESTED_ADDRESSES], ensure_ascii=False)
+    return f"Protected: a deploy would {described}. {_suggest_unprotect(addresses, stack)}"
+
+
+def _suggest_unprotect(addresses: list[str], stack: Stack) -> str:
+    value = json.dumps(addresses[:_MAX_SUGGESTED_ADDRESSES], ensure_ascii=False)
     if stack.target:
-        suggested = f"{{{json.dumps(stack.target)}: {suggested}}}"
+        value = f"{{{json.dumps(stack.target)}: {value}}}"
     entry = "a new entry for this stack alone" if stack.path_glob else "the stack's entry"
-    note = (
-        f"Protected: a deploy would {described}. If that is intended, add "
-        f"`unprotect: {suggested}` to {entry}."
-    )
+
+    advice = f"If that is intended, add `unprotect: {value}` to {entry}."
     if len(addresses) > _MAX_SUGGESTED_ADDRESSES:
-        note += f" The next preview lists more of the {len(addresses)} addresses."
-    return note
+        advice += f" The next preview lists more of the {len(addresses)} addresses."
+    return advice
 
 
 def explain_stale_unprotect(row: Row, rules: Rules) -> str:
@@ -53,7 +58,7 @@ def explain_stale_unprotect(row: Row, rules: Rules) -> str:
         return ""
 
     known_addresses: set[str | None] = set(row.footprint.addresses)
-    for change in (*row.changes, *(row.drift or ())):
+    for change in row.changes_and_drift:
         known_addresses.update((change.address, change.previous_address))
     for address, objects in (row.facts or _NO_FACTS).collateral.items():
         known_addresses.add(address)
@@ -70,7 +75,8 @@ def explain_stale_unprotect(row: Row, rules: Rules) -> str:
 
 def is_protected(rules: Rules, *names: str | None) -> bool:
     """Check whether a glob of ``protect`` matches one of an object's types or addresses."""
-    return any(name_matches(glob, name) for name in names if name for glob in rules.protect)
+    pairs = product(rules.protect, filter(None, names))
+    return any(name_matches(glob, name) for glob, name in pairs)
 
 
 def is_change_protected(change: Change, facts: Facts, rules: Rules) -> bool:

@@ -13,7 +13,7 @@ from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.notes import edit_note
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
-from sluiceway.model.show_values import mask_apart, mask_value
+from sluiceway.model.show_values import mask_pair, mask_value
 
 BRACKETED_SEGMENT = r'\[(?>"(?>\\"|[^"])*+"?|[^\]])*+\]?'
 """A regular expression for an index, an item's name or a quoted key in a written path."""
@@ -39,8 +39,6 @@ def mask_row(
 
 @dataclass(frozen=True, slots=True)
 class _RowMasker:
-    """Masks the parts of a row."""
-
     contains_secret: Callable[[str], bool]
     mask_secrets: Callable[[str], str]
 
@@ -73,7 +71,7 @@ class _RowMasker:
         if not any(self.contains_secret(segment[1:-1]) for segment in segments):
             return note
 
-        changes = (*row.changes, *(row.drift or ()))
+        changes = row.changes_and_drift
         addresses = (*row.footprint.addresses, *(change.address for change in changes))
         shown_addresses = "\n".join(address for address in addresses if address in note)
         return edit_note(note, lambda text: self.mask_item_names(text, shown_addresses))
@@ -105,7 +103,7 @@ class _RowMasker:
         """Mask a value of an edit. It is not hashed, so it can be cut where that is most useful."""
         if not value.old or not value.new:
             return self._mask_values((value,), address)[0]
-        old, new = mask_apart(value.old, value.new, self._mask_text)
+        old, new = mask_pair(value.old, value.new, self._mask_text)
         return ShownValue(self.mask_item_names(value.path, address), old, new)
 
     def _mask_values(self, values: tuple[ShownValue, ...], address: str) -> tuple[ShownValue, ...]:

@@ -3,8 +3,8 @@
 Runs produce rows, and all reports and the dashboard are rendered from them.
 """
 
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from sluiceway.model.changes import Change, Edit
@@ -78,7 +78,7 @@ class Row:
     blocked_by: Blocker | None = None
     """The key that keeps this row from being deployed. It then has no hash, and a note says why."""
     auto_deploy: bool | None = None
-    """Whether ``autoDeploy`` lets the row go out. None if the stack has no such rules."""
+    """Whether ``autoDeploy`` approves the row. None if the stack has no such rules."""
     changed_outputs: tuple[str, ...] = ()
     """The outputs that a deploy of this row would add, change or remove."""
     has_values: bool = False
@@ -89,6 +89,10 @@ class Row:
     """What the adapter reported for the rules. Like ``covers_values``, it is never stored."""
     covers_values: bool = field(default=False, repr=False, compare=False)
     """Whether the hash changes if a value does."""
+
+    @property
+    def changes_and_drift(self) -> tuple[Change, ...]:
+        return (*self.changes, *(self.drift or ()))
 
     @property
     def has_work(self) -> bool:
@@ -111,6 +115,15 @@ class Row:
         if self.outcome:
             return self.outcome
         return "skipped" if self.skipped else self.state
+
+    def with_notes(self, *notes: str) -> "Row":
+        """Return a copy with ``notes`` appended."""
+        return replace(self, notes=(*self.notes, *notes))
+
+    def map_changes(self, convert: Callable[[Change], Change]) -> "Row":
+        """Return a copy with ``convert`` applied to each change and each drifted object."""
+        drift = None if self.drift is None else tuple(map(convert, self.drift))
+        return replace(self, changes=tuple(map(convert, self.changes)), drift=drift)
 
 
 def count_changes(changes: Iterable[Change]) -> dict[str, int]:

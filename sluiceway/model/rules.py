@@ -18,7 +18,7 @@ _RULE_NOTE_IDS = (BLOCKED, NEEDS_APPROVAL, STALE_UNPROTECT)
 def apply_rules(row: Row, stack: Stack, *, deploys_disabled_by: str = "") -> Row:
     """Set the row's ``blocked_by`` and ``auto_deploy``, and add the notes that explain them.
 
-    A row can be judged again under other rules. A blocked row stays blocked, as its hash is gone.
+    This can be repeated with other rules, but a blocked row stays blocked because its hash is gone.
     ``deploys_disabled_by`` is a setting such as ``deploys: false``, which overrides ``autoDeploy``.
     """
     rules = stack.rules
@@ -34,32 +34,28 @@ def apply_rules(row: Row, stack: Stack, *, deploys_disabled_by: str = "") -> Row
     if row.state in ("preview-failed", "waiting"):
         return row
 
-    if losses := explain_protected_losses(row, stack):
-        row = block_row(row, "protect", losses) if row.has_work else row
-    if stale := explain_stale_unprotect(row, rules):
-        row = _add_note(row, Note(stale, STALE_UNPROTECT))
+    if row.has_work and (note := explain_protected_losses(row, stack)):
+        row = block_row(row, "protect", note)
+    if note := explain_stale_unprotect(row, rules):
+        row = row.with_notes(Note(note, STALE_UNPROTECT))
 
     if rules.auto_deploy is None or row.state == "in-sync" or not row.hash:
         return row
     cause = find_need_for_approval(row, stack, deploys_disabled_by)
     if cause is None:
         return replace(row, auto_deploy=True)
-    return _add_note(row, Note(f"This row needs an approval: {cause}.", NEEDS_APPROVAL))
+    return row.with_notes(Note(f"This row needs an approval: {cause}.", NEEDS_APPROVAL))
 
 
 def block_row(row: Row, blocker: Blocker, note: str) -> Row:
-    """Add the note. If a deploy would do anything, the row is pending and has no hash."""
-    row = _add_note(row, Note(note, BLOCKED))
+    """Add the note and, if a deploy would do anything, make the row pending without a hash."""
+    row = row.with_notes(Note(note, BLOCKED))
     if not row.has_work:
         return row
 
     # A blocked row fails no scan. During an incident, a held stack often has conflicts.
     if row.reason is not None:
-        remark = f"Apart from that, a deploy would fail: {row.reason.text}"
-        row = replace(row, reason=None, notes=(*row.notes, remark))
+        row = row.with_notes(f"Apart from that, a deploy would fail: {row.reason.text}")
+        row = replace(row, reason=None)
     state = "pending" if row.state == "drift" else row.state
     return replace(row, state=state, hash=None, blocked_by=row.blocked_by or blocker)
-
-
-def _add_note(row: Row, note: Note) -> Row:
-    return replace(row, notes=(*row.notes, note))

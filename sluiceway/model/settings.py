@@ -1,4 +1,4 @@
-"""Values that go into a stack with ``set``, and outputs that come out of one."""
+"""The inputs of a stack, which come from ``set``, and its outputs."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -65,5 +65,5 @@ class Forecast:
     changed: frozenset[str] = frozenset()
 
     def may_change(self, name: str) -> bool:
-        """Check one output. A stack that waits for its own inputs may change any of them."""
+        """Check whether an output may change. All may if the stack itself waits for inputs."""
         return self.state == "waiting" or name in self.changed

@@ -140,7 +140,7 @@ def shorten(text: str) -> str:
     return _remember_original(f"{text[:19]}…{text[-20:]}", text)
 
 
-def mask_apart(old: str, new: str, mask_secrets: Callable[[str], str]) -> tuple[str, str]:
+def mask_pair(old: str, new: str, mask_secrets: Callable[[str], str]) -> tuple[str, str]:
     """Mask two shown values. If they then look the same, cut them around their difference."""
     shown = mask_value(old, mask_secrets), mask_value(new, mask_secrets)
     old, new = _get_original(old), _get_original(new)

@@ -1,4 +1,4 @@
-"""The values before and after a change, as an adapter hands them over for ``--values``.
+"""The values before and after a change, which an adapter provides for ``--values``.
 
 A side is a tree of dicts, lists and scalars, in which the markers of this module may appear at any
 depth. The adapter marks only what its tool says. The runtime decides what is secret and what is

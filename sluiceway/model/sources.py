@@ -1,4 +1,7 @@
-"""What ``set`` and the adapters share about sources: the stacks whose outputs another one reads."""
+"""Helpers for reading the outputs of other stacks, shared by ``set`` and the adapters.
+
+A stack that reads an output is a *reader*, and the stack that has the output is its *source*.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -14,11 +17,12 @@ SOURCE_UNREADABLE = "source-unreadable"
 
 
 def find_counterparts(reader: Stack, candidates: Sequence[Stack]) -> Sequence[Stack]:
-    """Return which of the stacks at one path ``reader`` means: those of its target, or else all."""
+    """Of the stacks at one path, return those with the reader's target, or else all of them."""
     return [stack for stack in candidates if stack.target == reader.target] or candidates
 
 
 def describe_waiting(waits_for: Sequence[AwaitedOutput]) -> Reason:
+    """Return the reason why a reader can't be previewed yet."""
     outputs = join_names([f"{item.output or 'those'} of {item.stack}" for item in waits_for])
     stack_ids = join_names(list(dict.fromkeys(item.stack for item in waits_for)))
     what = f"It waits for outputs: {outputs}"

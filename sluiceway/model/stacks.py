@@ -35,7 +35,7 @@ class Rules:
     protect: tuple[str, ...] = ()
     unprotect: tuple[str, ...] = ()
     hold: str = ""
-    """Why no deploy may go out, or an empty string."""
+    """Why the stack must not be deployed, or an empty string."""
     auto_deploy: tuple[AutoDeployRule, ...] | None = None
     """None if no ``autoDeploy`` applies to the stack."""
 

@@ -1,9 +1,8 @@
-"""The placeholders in the lines of ``--values``, and how to take those lines off a row."""
+"""Defines the placeholders in the lines of ``--values``, and removes those lines from a row."""
 
 from dataclasses import replace
 from typing import Final
 
-from sluiceway.model.changes import Change
 from sluiceway.model.notes import ABOUT_VALUES, get_note_id
 from sluiceway.model.rows import Row
 
@@ -24,20 +23,13 @@ def without_values(row: Row) -> Row:
     """Return the row as it would be without ``--values``."""
     if not row.has_values:
         return row
-    return replace(
-        row,
-        has_values=False,
-        changes=_without_lines(row.changes),
-        drift=None if row.drift is None else _without_lines(row.drift),
-        notes=tuple(note for note in row.notes if get_note_id(note) != ABOUT_VALUES),
-    )
+    notes = tuple(note for note in row.notes if get_note_id(note) != ABOUT_VALUES)
+    row = row.map_changes(lambda change: replace(change, value_lines=()))
+    return replace(row, has_values=False, notes=notes)
 
 
 def hides_values(row: Row) -> bool:
     """Check whether ``--values`` could show more of this row."""
-    changes = (*row.changes, *(row.drift or ()))
-    return not row.has_values and any(change.op in OPS_WITH_VALUES for change in changes)
-
-
-def _without_lines(changes: tuple[Change, ...]) -> tuple[Change, ...]:
-    return tuple(replace(change, value_lines=()) for change in changes)
+    if row.has_values:
+        return False
+    return any(change.op in OPS_WITH_VALUES for change in row.changes_and_drift)

@@ -85,8 +85,8 @@ def explain_mismatch(result: PreviewResult, approved: str, *, repair_drift: bool
     return notes
 
 
-def describe_outside_values(stack: Stack, row: Row) -> list[str]:
-    """Return a note on the values of ``set`` that can move a stack while its code stays the same."""
+def describe_external_settings(stack: Stack, row: Row) -> list[str]:
+    """Return a note on the values of ``set`` that can change the hash without a change of code."""
     names = sorted_unique(
         setting.env or f"{setting.output} of {setting.stack}"
         for setting in stack.settings

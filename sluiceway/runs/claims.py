@@ -16,6 +16,9 @@ from sluiceway.model.rows import Row
 ObjectKeys = frozenset[tuple[str, str]]
 """Each object as its destination and its address."""
 
+NO_STORE = ""
+"""The identity of the store of a stack that has none."""
+
 
 @dataclass(frozen=True, slots=True)
 class Store:
@@ -23,10 +26,10 @@ class Store:
 
     adapter_type: type
     identity: str | None = field(repr=False)
-    """The result of ``NamesStore.store``: empty for no store, and None if it can't be told."""
+    """The result of ``NamesStore.store``, which is None if the store is unknown."""
 
     def may_equal(self, other: "Store") -> bool:
-        if "" in (self.identity, other.identity):
+        if NO_STORE in (self.identity, other.identity):
             return False
         if self.identity is None or other.identity is None:
             return self.adapter_type is other.adapter_type

@@ -47,8 +47,10 @@ class DependencyGraph:
         for stack_id in self._sort_ids():
             nearest[stack_id] = set()
             for earlier_id in self._prerequisites.get(stack_id, ()):
-                is_selected = earlier_id in selected_ids
-                nearest[stack_id] |= {earlier_id} if is_selected else nearest[earlier_id]
+                if earlier_id in selected_ids:
+                    nearest[stack_id].add(earlier_id)
+                else:
+                    nearest[stack_id].update(nearest[earlier_id])
         return {stack_id: nearest[stack_id] for stack_id in selected_ids}
 
     def _sort_ids(self) -> list[str]:

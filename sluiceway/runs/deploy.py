@@ -18,8 +18,8 @@ from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import join_names
-from sluiceway.runs.approval import describe_outside_values, explain_mismatch, matches_approval
-from sluiceway.runs.claims import ObjectKeys, Store, list_object_keys
+from sluiceway.runs.approval import describe_external_settings, explain_mismatch, matches_approval
+from sluiceway.runs.claims import NO_STORE, ObjectKeys, Store, list_object_keys
 from sluiceway.runs.dependencies import DependencyGraph
 from sluiceway.runs.destroy import list_dependents
 from sluiceway.runs.job import Job
@@ -41,7 +41,6 @@ _CONTEXT_SWITCHED = (
     "Nothing was deployed: the kubeconfig's current context has changed since the preview."
 )
 _NOT_DEPLOYABLE = "Nothing was deployed: this deploy can't make the changes that the row shows."
-_NO_STORE = Store(object, "")
 _WAITING = "Nothing was deployed: the stack waits for outputs of other stacks."
 _NOT_RUNNING = (
     "Nothing was deployed: the stack is in sync, and counts as done only when its workloads run."
@@ -126,16 +125,16 @@ def deploy_stack(  # noqa: PLR0913 - all but two are options
     try:
         row = _preview_and_deploy(job, stack, options, start_time)
     except Exception as error:  # noqa: BLE001 - an adapter's bug fails only this stack
-        row = _append_notes(_build_crashed_row(job, stack, options, error), UNKNOWN_PROGRESS)
+        row = _build_crashed_row(job, stack, options, error).with_notes(UNKNOWN_PROGRESS)
 
     if job.wait is not None and not isinstance(job.host.find_adapter(stack.tool), Waits):
         flag = "--wait" if job.wait else "--no-wait"
         note = f"{flag} does not apply to {stack.tool} stacks: a deploy ends when the tool does."
-        row = _append_notes(row, note)
+        row = row.with_notes(note)
 
     job.outputs.record(row)
     if stack.destroy and row.outcome in ("deployed", "in-sync"):
-        job.retired_ids.add(stack.id)
+        job.destroyed_ids.add(stack.id)
     row = job.mask_row(add_context_to_commands(row))
     return replace(row, seconds=job.host.now() - start_time)
 
@@ -155,10 +154,11 @@ class _DeploySeries:
 
     def deploy(self, stack: Stack) -> Row:
         self.progress.begin(stack)
-        blocked_ids = [other for other in self.prerequisites[stack.id] if other in self._blockers]
-        if blocked_ids:
-            self._blockers[stack.id] = self._blockers[min(blocked_ids)]
-            row = self._hold_back(stack, self._blockers[stack.id])
+        blocking_ids = [other for other in self.prerequisites[stack.id] if other in self._blockers]
+        if blocking_ids:
+            blocker = self._blockers[min(blocking_ids)]
+            self._blockers[stack.id] = blocker
+            row = self._hold_back(stack, blocker)
         else:
             row = self._deploy_unblocked(stack)
         self.progress.end(stack, row)
@@ -174,7 +174,7 @@ class _DeploySeries:
             approved=self.options.hashes.get(stack.id, ""),
         )
         if row.outcome == "moved" and self._has_deployed:
-            row = _append_notes(row, SHARED_OBJECT_HINT)
+            row = row.with_notes(SHARED_OBJECT_HINT)
 
         if row.outcome == "deployed":
             self._has_deployed = True
@@ -199,11 +199,12 @@ def _preview_and_deploy(job: Job, stack: Stack, options: DeployOptions, start_ti
     while True:
         with ExitStack() as cleanup:
             try:
-                store = job.find_store(stack) if job.parallel > 1 else _NO_STORE
+                # A deploy that runs alone has nobody to wait for, so its store doesn't matter.
+                store = job.find_store(stack) if job.parallel > 1 else Store(object, NO_STORE)
                 claim = cleanup.enter_context(job.claims.hold(store, objects))
                 deploy = _preview_for_deploy(job, stack, options, cleanup, start_time)
             except Exception as error:  # noqa: BLE001 - this row can say that nothing was deployed
-                return _append_notes(_build_crashed_row(job, stack, options, error), PREVIEW_FAILED)
+                return _build_crashed_row(job, stack, options, error).with_notes(PREVIEW_FAILED)
 
             objects |= list_object_keys(deploy.row)
             if job.claims.extend(claim, objects):
@@ -275,7 +276,7 @@ class _PreviewedDeploy:
 
         # A prompt may have been open for a long time.
         if self.job.destination(self.stack) != row.destination:
-            return _append_notes(replace(row, outcome="moved"), _CONTEXT_SWITCHED)
+            return replace(row, outcome="moved").with_notes(_CONTEXT_SWITCHED)
         if self.job.is_interrupted():
             return _refuse(row, INTERRUPTED)
         refusal = decision.confirm(row)
@@ -285,16 +286,17 @@ class _PreviewedDeploy:
         return self._apply()
 
     def _list_remaining_dependents(self) -> list[str]:
-        """Return the stacks that depend on this destroyed one, and are not gone yet."""
+        """Return the stacks that depend on this one, and that have not been destroyed yet."""
         job = self.job
         remaining_ids = []
         for dependent in list_dependents(job, self.stack):
-            if dependent.id not in job.retired_ids:
-                row = preview_stack(job, dependent)
-                if row.state == "in-sync" and not row.has_work:
-                    job.retired_ids.add(dependent.id)
-                else:
-                    remaining_ids.append(dependent.id)
+            if dependent.id in job.destroyed_ids:
+                continue
+            row = preview_stack(job, dependent)
+            if row.state == "in-sync" and not row.has_work:
+                job.destroyed_ids.add(dependent.id)
+            else:
+                remaining_ids.append(dependent.id)
         return remaining_ids
 
     def _end_as_failed(self) -> Row:
@@ -304,7 +306,7 @@ class _PreviewedDeploy:
         # A preview can succeed and still have a reason why its deploy is sure to fail.
         is_sure_to_fail = self.row.reason is not None and self.result.preview is not None
         note = _NOT_DEPLOYABLE if is_sure_to_fail else PREVIEW_FAILED
-        return _append_notes(replace(self.row, outcome="failed"), note)
+        return replace(self.row, outcome="failed").with_notes(note)
 
     def _end_as_in_sync(self) -> Row:
         """Wait for the workloads as a deploy would, or else a failed wait would pass on a retry."""
@@ -319,12 +321,12 @@ class _PreviewedDeploy:
         if isinstance(wait_result, Deployed):
             return replace(row, outcome="in-sync")
         row = replace(row, outcome="failed", reason=wait_result.reason)
-        return _append_notes(row, _NOT_RUNNING)
+        return row.with_notes(_NOT_RUNNING)
 
     def _end_as_moved(self, approved: str) -> Row:
         notes = explain_mismatch(self.result, approved, repair_drift=self.options.repair_drift)
         row = replace(self.row, outcome="moved", reason=self._detect_random_render())
-        return _append_notes(row, *describe_outside_values(self.stack, row), *notes)
+        return row.with_notes(*describe_external_settings(self.stack, row), *notes)
 
     def _detect_random_render(self) -> Reason | None:
         """Return a reason if the code renders differently each time, so no approval can match."""
@@ -384,8 +386,4 @@ def _build_crashed_row(job: Job, stack: Stack, options: DeployOptions, error: Ex
 
 
 def _refuse(row: Row, note: str) -> Row:
-    return _append_notes(replace(row, outcome="refused"), Note(note, REFUSED))
-
-
-def _append_notes(row: Row, *notes: str) -> Row:
-    return replace(row, notes=(*row.notes, *notes))
+    return replace(row, outcome="refused").with_notes(Note(note, REFUSED))

@@ -1,10 +1,10 @@
-"""The runtime's part of ``destroy: true``: when a destroy is refused, and when it is complete.
+"""Blocks a destroy that could harm a *living* stack, which is one without ``destroy: true``.
 
-The adapter previews what goes, and checks that no living stack has the same objects.
+These checks apply to every tool. The adapter's preview lists what would be deleted, and checks that
+no living stack has the same objects.
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from sluiceway.model.notes import RETIRED, Note
 from sluiceway.model.order import sort_by_code_unit
@@ -12,6 +12,7 @@ from sluiceway.model.rows import Row
 from sluiceway.model.rules import block_row
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import join_names
+from sluiceway.runs.claims import NO_STORE
 from sluiceway.runs.job import Job
 
 
@@ -19,10 +20,9 @@ def review_destroy(job: Job, stack: Stack, row: Row) -> Row:
     """Block the row of a destroy that could harm a living stack, or say that nothing is left."""
     if not row.has_work:
         entry = f"its entry for the target {stack.target}" if stack.target else "its entry"
-        note = Note(f"Nothing is left of this stack, so {entry} can go.", RETIRED)
-        return replace(row, notes=(*row.notes, note))
+        return row.with_notes(Note(f"Nothing is left of this stack, so {entry} can go.", RETIRED))
 
-    for cause in (*_find_living_dependents(job, stack), *_find_shared_stores(job, stack)):
+    for cause in (*_check_dependents(job, stack), *_check_stores(job, stack)):
         row = block_row(row, "destroy", f"It can't be destroyed: {cause}")
     return row
 
@@ -32,7 +32,7 @@ def list_dependents(job: Job, stack: Stack) -> list[Stack]:
     return [job.stacks_by_id[stack_id] for stack_id in dependent_ids]
 
 
-def _find_living_dependents(job: Job, stack: Stack) -> Iterator[str]:
+def _check_dependents(job: Job, stack: Stack) -> Iterator[str]:
     living_ids = [other.id for other in list_dependents(job, stack) if not other.destroy]
     if living_ids:
         yield (
@@ -41,14 +41,15 @@ def _find_living_dependents(job: Job, stack: Stack) -> Iterator[str]:
         )
 
 
-def _find_shared_stores(job: Job, stack: Stack) -> Iterator[str]:
+def _check_stores(job: Job, stack: Stack) -> Iterator[str]:
     own_store = job.find_store(stack)
-    if own_store.identity == "":
+    if own_store.identity == NO_STORE:
         return
 
     sharing_ids, unknown_ids = [], []
     for other in job.stacks:
-        if other.destroy or type(job.host.find_adapter(other.tool)) is not own_store.adapter_type:
+        has_same_adapter = type(job.host.find_adapter(other.tool)) is own_store.adapter_type
+        if other.destroy or not has_same_adapter:
             continue
         store = job.find_store(other)
         if store.identity is not None and store.identity == own_store.identity:

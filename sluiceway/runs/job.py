@@ -32,7 +32,7 @@ from sluiceway.model.settings import Outputs, SettingValue
 from sluiceway.model.sources import list_scalars
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
-from sluiceway.runs.claims import Claims, Store
+from sluiceway.runs.claims import NO_STORE, Claims, Store
 from sluiceway.runs.dependencies import DependencyGraph
 from sluiceway.runs.host import Host
 from sluiceway.runs.outputs import OutputTracker
@@ -75,14 +75,14 @@ class Job:
     deploys_disabled_by: str = ""
     """The setting that turns ``autoDeploy`` off, such as ``deploys: false``."""
     previews_sources: bool = False
-    """Whether to preview a source that has no row in this job, to see if its outputs change."""
+    """Whether a stack whose outputs are read is previewed too, to see if they will change."""
     may_read_outputs: Callable[[Stack], bool] = lambda _stack: True
-    """Checks whether this job may start a source's tool."""
+    """Checks whether this job may start a stack's tool to read its outputs."""
 
     # These are fields so that the copies made by replace() share them.
     outputs: OutputTracker = field(default_factory=OutputTracker, repr=False)
     claims: Claims = field(default_factory=Claims, repr=False)
-    retired_ids: set[str] = field(default_factory=set, repr=False)
+    destroyed_ids: set[str] = field(default_factory=set, repr=False)
     """The stacks that this job has destroyed, or has found to be gone."""
     _adapter_cache: dict[object, Any] = field(default_factory=dict, repr=False)
     """``Workplace.job_cache``. It also contains the ``Workplace.shared`` of each environment."""
@@ -173,7 +173,7 @@ class Job:
                 wants_values=self.wants_values,
                 wants_facts=bool(stack.rules.protect or stack.rules.auto_deploy),
                 settings=settings,
-                outputs_of=self._find_outputs,
+                outputs_of=self._read_outputs_if_supported,
                 job_cache=self._adapter_cache,
                 requests=self.requests,
                 conceal=host.masker.add,
@@ -227,25 +227,15 @@ class Job:
         """Identify the release, state or inventory of any stack of the project."""
         if stack.id not in self._stores:
             adapter: object = self.host.find_adapter(stack.tool)
-            identity: str | None = ""
-            if isinstance(adapter, NamesStore):
-                environment = self._find_environment(stack)
-                is_known = environment is not None
-                identity = adapter.store(stack, self.root, environment or {}) if is_known else None
-            self._stores[stack.id] = Store(type(adapter), identity)
+            self._stores[stack.id] = Store(type(adapter), self._identify_store(adapter, stack))
         return self._stores[stack.id]
 
     def find_blocker(self, stack: Stack) -> Failure | None:
         """Prepare the stack if necessary, and return why its tool can't run now, or None."""
         self.ensure_prepared((stack,))
         if self.is_interrupted():
-            return Failure(
-                Reason(
-                    "preparation-failed",
-                    "The run was interrupted before this stack was looked at",
-                    "Try again.",
-                )
-            )
+            what = "The run was interrupted before this stack was looked at"
+            return Failure(Reason("preparation-failed", what, "Try again."))
         return self._preparation_failures[stack.id]
 
     def ensure_prepared(self, stacks: Sequence[Stack]) -> None:
@@ -318,6 +308,12 @@ class Job:
             return None
         return self.host.environment(stack)
 
+    def _identify_store(self, adapter: object, stack: Stack) -> str | None:
+        if not isinstance(adapter, NamesStore):
+            return NO_STORE
+        environment = self._find_environment(stack)
+        return None if environment is None else adapter.store(stack, self.root, environment)
+
     def _get_shared_cache(self, stack: Stack) -> dict[object, Any]:
         environment_key = self.host.identify_environment(stack)
         if environment_key is None:
@@ -330,20 +326,16 @@ class Job:
         position = self._positions.get(stack.id, len(self.stacks))
         return self.stacks[:position] + self.stacks[position + 1 :]
 
-    def _find_outputs(self, stack: Stack) -> Outputs | Failure | None:
+    def _read_outputs_if_supported(self, stack: Stack) -> Outputs | Failure | None:
         has_outputs = isinstance(self.host.find_adapter(stack.tool), GivesOutputs)
         return self.read_outputs(stack.id) if has_outputs else None
 
     def _read_outputs_from_state(self, stack_id: str) -> Outputs | Failure:
         source = self.stacks_by_id.get(stack_id)
         if source is None or not self.may_read_outputs(source):
-            return Failure(
-                Reason(
-                    "preparation-failed",
-                    "That stack is left out of this job",
-                    "Preview both stacks in a job that may run their tools.",
-                )
-            )
+            what = "That stack is left out of this job"
+            next_step = "Preview both stacks in a job that may run their tools."
+            return Failure(Reason("preparation-failed", what, next_step))
         blocker = self.find_blocker(source)
         if blocker is not None:
             return blocker

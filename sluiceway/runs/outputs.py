@@ -9,7 +9,7 @@ from sluiceway.model.settings import Forecast, Outputs
 
 
 class OutputTracker:
-    """Reads each stack's outputs once, and again after its deploy. It is thread-safe."""
+    """Caches each stack's outputs, and the forecast of which will change. It is thread-safe."""
 
     def __init__(self) -> None:
         self._outputs: dict[str, Outputs | Failure] = {}
@@ -30,7 +30,7 @@ class OutputTracker:
         self._probed_forecasts = {}
 
     def record(self, row: Row) -> None:
-        """Remember a row that the job reports."""
+        """Take the stack's forecast from a row that the job reports."""
         self._forecasts[row.stack] = _read_forecast(row)
 
     def get_forecast(self, stack_id: str) -> Forecast | None:

@@ -8,6 +8,7 @@ approves. A row without a hash can't be approved.
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing
 from dataclasses import dataclass, field, replace
+from functools import partial
 from pathlib import Path
 
 from sluiceway.adapters.base import Preview
@@ -20,7 +21,7 @@ from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.rules import apply_rules
 from sluiceway.model.settings import Forecast
-from sluiceway.model.stacks import Stack
+from sluiceway.model.stacks import Destination, Stack
 from sluiceway.runs.destroy import review_destroy
 from sluiceway.runs.drift import add_drift
 from sluiceway.runs.job import Job, Settings, unsupported_key_failure
@@ -96,6 +97,7 @@ def preview_stacks(
         return row
 
     sources = {stack.id: stack.source_ids for stack in ordered}
+    # Rows arrive as their previews end, so each waits here until those before it are yielded.
     early_rows: dict[str, Row] = {}
     with closing(run_when_ready(ordered, sources, preview_with_progress, workers)) as rows:
         for stack in ordered:
@@ -136,13 +138,8 @@ def run_preview(  # noqa: PLR0913 - all but three are options
 
     All commands of the preview share ``previewTimeout``. The drift check gets the same time again.
     """
-    blocker = job.find_blocker(stack)
-    resolution = blocker or job.resolve_settings(stack, _find_sources(job, stack))
-    if isinstance(resolution, Failure):
-        result = PreviewResult(build_failed_row(stack, resolution, drift=drift))
-    else:
-        request = _Request(private, keep_plan=keep_plan, drift=drift, approved=approved)
-        result = _preview_unless_waiting(job, stack, resolution, request)
+    previewer = _Previewer(job, stack, private, keep_plan=keep_plan, drift=drift, approved=approved)
+    result = previewer.run()
 
     # A found stack that the user names counts as an entry, but not for `autoDeploy`.
     origin = job.stacks_by_id.get(stack.id, stack).origin
@@ -155,50 +152,122 @@ def run_preview(  # noqa: PLR0913 - all but three are options
 
 
 @dataclass(frozen=True, slots=True)
-class _Request:
-    """The arguments of :func:`run_preview`."""
+class _Previewer:
+    """Previews one stack. Its fields are the arguments of :func:`run_preview`."""
 
+    job: Job
+    stack: Stack
     private: Path
     keep_plan: bool
     drift: bool
     approved: str
 
+    def run(self) -> PreviewResult:
+        job, stack = self.job, self.stack
+        blocker = job.find_blocker(stack)
+        resolution = blocker or job.resolve_settings(stack, _make_sources(job, stack))
+        if isinstance(resolution, Failure):
+            return PreviewResult(build_failed_row(stack, resolution, drift=self.drift))
 
-def _find_sources(job: Job, reader: Stack) -> Sources:
-    def probe(source_id: str) -> Forecast:
-        return job.outputs.probe(source_id, lambda: preview_source(source_id))
+        if not resolution.waits_for:
+            return self._preview(resolution)
+        if stack.destroy:
+            return self._preview_destroy_without_outputs(resolution)
+        return self._fail(resolution.as_failure(), job.destination(stack))
 
-    def preview_source(source_id: str) -> Row:
-        with job.host.open_private_directory() as private:
-            return run_preview(job, job.stacks_by_id[source_id], private).row
+    def _preview(self, resolution: Resolution) -> PreviewResult:
+        result = self._preview_with_settings(resolution.values)
+        row = add_new_notes(result.row, resolution.notes) if resolution.notes else result.row
+        return replace(result, row=row, settings=resolution.values)
 
-    # A destroy uses the outputs that the stack was deployed with, whatever becomes of them.
+    def _preview_destroy_without_outputs(self, resolution: Resolution) -> PreviewResult:
+        """Accept missing outputs if nothing is left to destroy: their source may be gone too."""
+        result = self._preview(resolution)
+        if result.preview is not None:
+            if not result.row.has_work:
+                return result
+            close_plan(result.preview)
+
+        failure = _check_destroyed_sources(self.job, self.stack, resolution)
+        return self._fail(failure or resolution.as_failure(), self.job.destination(self.stack))
+
+    def _preview_with_settings(self, settings: Settings) -> PreviewResult:
+        job, stack = self.job, self.stack
+        destination = job.destination(stack)
+        preview = self._ask_adapter(settings)
+        if isinstance(preview, Preview):
+            preview = reject_duplicate_addresses(preview)
+        job.observe(stack, preview)
+        if isinstance(preview, Failure):
+            return self._fail(_suggest_dependencies(preview, stack), destination)
+
+        preview = cover_outputs(preview, settings)
+        row = build_row(stack, preview)
+        if self.drift:
+            row, preview = add_drift(job, stack, row, preview, settings)
+        if preview.hindrance is not None and not self._checks_drift:
+            row = replace(row, hash=None, reason=preview.hindrance)
+
+        row = replace_sides(job, stack, row, preview, settings)
+        unmasked_diff = Diff(stack.id, row.changes, row.drift or ())
+        row = job.mask_row(replace(row, destination=destination))
+        row = keep_secrets_out_of_hash(row, preview, unmasked_diff)
+        row = note_limits_of_approval(row, preview)
+        return PreviewResult(row, preview, unmasked_diff)
+
+    def _ask_adapter(self, settings: Settings) -> Preview | Failure:
+        job, stack = self.job, self.stack
+        adapter = job.adapter(stack)
+        if not stack.destroy:
+            preview_method = adapter.preview
+        elif isinstance(adapter, Destroys):
+            preview_method = adapter.preview_destroy
+        else:
+            return unsupported_key_failure(stack, "destroy")
+
+        with job.open_workplace(stack, stack.preview_timeout, self.private, settings) as workplace:
+            preview_workplace = replace(
+                workplace,
+                checks_drift=self._checks_drift,
+                approved=self.approved,
+                forecast_of=self._find_forecast,
+            )
+            return preview_method(preview_workplace, keep=self.keep_plan)
+
+    @property
+    def _checks_drift(self) -> bool:
+        return self.drift and not self.stack.destroy
+
+    def _find_forecast(self, source: Stack, probe: bool) -> Forecast | None:
+        sources = _make_sources(self.job, self.stack)
+        return sources.probe(source.id) if probe else sources.get_forecast(source.id)
+
+    def _fail(self, failure: Failure, destination: Destination | None) -> PreviewResult:
+        row = build_failed_row(self.stack, failure, drift=self.drift)
+        return PreviewResult(replace(row, destination=destination), is_refused=failure.refused)
+
+
+def _make_sources(job: Job, reader: Stack) -> Sources:
+    """Give a stack access to the stacks whose outputs it reads."""
+    # A destroy uses the outputs that the stack was deployed with, even if they are about to change.
     if reader.destroy:
         return Sources(job.read_outputs)
+    probe = partial(_probe_source, job)
     get_forecast = probe if job.previews_sources else job.outputs.get_forecast
     return Sources(job.read_outputs, get_forecast, probe)
 
 
-def _preview_unless_waiting(
-    job: Job, stack: Stack, resolution: Resolution, request: _Request
-) -> PreviewResult:
-    # The source of a destroyed stack may be gone too. That is fine if nothing is left.
-    if not resolution.waits_for or stack.destroy:
-        result = _preview_with_settings(job, stack, resolution.values, request)
-        if not resolution.waits_for or (result.preview and not result.row.has_work):
-            row = add_new_notes(result.row, resolution.notes) if resolution.notes else result.row
-            return replace(result, row=row, settings=resolution.values)
-        if result.preview:
-            close_plan(result.preview)
+def _probe_source(job: Job, source_id: str) -> Forecast:
+    def preview_source() -> Row:
+        with job.host.open_private_directory() as private:
+            return run_preview(job, job.stacks_by_id[source_id], private).row
 
-    failure = _find_retired_source(job, stack, resolution) or resolution.as_failure()
-    row = build_failed_row(stack, failure, drift=request.drift)
-    return PreviewResult(replace(row, destination=job.destination(stack)))
+    return job.outputs.probe(source_id, preview_source)
 
 
-def _find_retired_source(job: Job, stack: Stack, resolution: Resolution) -> Failure | None:
-    """Fail a destroy that would wait for the output of a stack which is destroyed too."""
-    for setting in stack.settings if stack.destroy else ():
+def _check_destroyed_sources(job: Job, stack: Stack, resolution: Resolution) -> Failure | None:
+    """Fail if a missing output will never appear, because its source has ``destroy`` too."""
+    for setting in stack.settings:
         if setting.key not in resolution.values and job.stacks_by_id[setting.stack].destroy:
             what = (
                 f"set.{setting.key} reads the output {setting.output} of {setting.stack}, "
@@ -208,62 +277,6 @@ def _find_retired_source(job: Job, stack: Stack, resolution: Resolution) -> Fail
             names = {"key": setting.key, "stack": setting.stack, "output": setting.output}
             return Failure(Reason("preparation-failed", what, next_step, names=names))
     return None
-
-
-def _preview_with_settings(
-    job: Job, stack: Stack, settings: Settings, request: _Request
-) -> PreviewResult:
-    destination = job.destination(stack)
-    preview = _ask_adapter(job, stack, settings, request)
-    if isinstance(preview, Preview):
-        preview = reject_duplicate_addresses(preview)
-    job.observe(stack, preview)
-
-    if isinstance(preview, Failure):
-        row = build_failed_row(stack, _suggest_dependencies(preview, stack), drift=request.drift)
-        return PreviewResult(replace(row, destination=destination), is_refused=preview.refused)
-
-    preview = cover_outputs(preview, settings)
-    row = build_row(stack, preview)
-    if request.drift:
-        row, preview = add_drift(job, stack, row, preview, settings)
-    if preview.hindrance is not None and (stack.destroy or not request.drift):
-        row = replace(row, hash=None, reason=preview.hindrance)
-
-    row = replace_sides(job, stack, row, preview, settings)
-    unmasked_diff = Diff(stack.id, row.changes, row.drift or ())
-    row = job.mask_row(replace(row, destination=destination))
-    row = keep_secrets_out_of_hash(row, preview, unmasked_diff)
-    row = note_limits_of_approval(row, preview)
-    return PreviewResult(row, preview, unmasked_diff)
-
-
-def _ask_adapter(
-    job: Job, stack: Stack, settings: Settings, request: _Request
-) -> Preview | Failure:
-    adapter = job.adapter(stack)
-    if not stack.destroy:
-        preview = adapter.preview
-    elif isinstance(adapter, Destroys):
-        preview = adapter.preview_destroy
-    else:
-        return unsupported_key_failure(stack, "destroy")
-
-    def forecast_of(source: Stack, probe: bool) -> Forecast | None:
-        sources = _find_sources(job, stack)
-        return sources.probe(source.id) if probe else sources.get_forecast(source.id)
-
-    checks_drift = request.drift and not stack.destroy
-    with job.open_workplace(stack, stack.preview_timeout, request.private, settings) as workplace:
-        return preview(
-            replace(
-                workplace,
-                checks_drift=checks_drift,
-                approved=request.approved,
-                forecast_of=forecast_of,
-            ),
-            keep=request.keep_plan,
-        )
 
 
 def _suggest_dependencies(failure: Failure, stack: Stack) -> Failure:

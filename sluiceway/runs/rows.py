@@ -73,9 +73,8 @@ def keep_secrets_out_of_hash(row: Row, preview: Preview, unmasked_diff: Diff) ->
     if not row.hash or seals is None or seals.digests is not None:
         return row
 
-    masked_changes = (*row.changes, *(row.drift or ()))
     unmasked_changes = (*unmasked_diff.changes, *unmasked_diff.drift)
-    pairs = zip(masked_changes, unmasked_changes, strict=True)
+    pairs = zip(row.changes_and_drift, unmasked_changes, strict=True)
     if all(masked.values == unmasked.values for masked, unmasked in pairs):
         return row
 
@@ -117,7 +116,7 @@ def excuse_discovered_stack(row: Row, stack: Stack) -> Row:
         "This does not fail the run, because the stack has no entry in sluiceway.yaml. Add one to "
         f'make it count, or leave it out with `ignore: ["{make_glob(stack.id)}"]`.'
     )
-    return replace(row, excused=True, notes=(*row.notes, note))
+    return replace(row, excused=True).with_notes(note)
 
 
 def _is_setup_problem(reason: Reason) -> bool:
@@ -134,11 +133,13 @@ def reject_duplicate_addresses(preview: Preview) -> Preview | Failure:
 
 
 def cover_outputs(preview: Preview, settings: Settings) -> Preview:
+    """Make the preview's hash cover the outputs that ``settings`` read from other stacks."""
     if preview.seals is None:
         return preview
     return replace(preview, seals=seal_outputs(preview.seals, settings))
 
 
 def close_plan(preview: Preview) -> None:
+    """Remove the files of a plan that will not be deployed."""
     with preview.plan or nullcontext():
         pass

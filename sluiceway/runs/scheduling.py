@@ -1,10 +1,11 @@
 """Works on several stacks at a time, each as soon as those that it waits for are done."""
 
 import heapq
-from collections.abc import Callable, Collection, Generator, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Generator, Mapping, Sequence
+from contextlib import closing
 from queue import SimpleQueue
 from threading import RLock
-from typing import TypeVar
+from typing import Generic, TypeVar
 
 from sluiceway.model.stacks import Stack
 
@@ -25,7 +26,10 @@ def run_when_ready(
     """
     queue = _ReadyQueue(stacks, prerequisites)
     if min(workers, len(stacks)) > 1:
-        yield from _run_in_threads(queue, work, workers, count=len(stacks))
+        with closing(_Workers(queue, work, workers)) as pool:
+            pool.start_ready_stacks()
+            for _ in stacks:
+                yield pool.wait_for_result()
         return
 
     while (stack := queue.pop()) is not None:
@@ -42,64 +46,65 @@ class _ReadyQueue:
     ) -> None:
         self._stacks = stacks
         self._followers: dict[str, list[int]] = {stack.id: [] for stack in stacks}
-        self._open_counts = [0] * len(stacks)
+        self._pending_prerequisites = [0] * len(stacks)
         for position, stack in enumerate(stacks):
             for earlier_id in prerequisites.get(stack.id, ()):
                 if earlier_id in self._followers:
                     self._followers[earlier_id].append(position)
-                    self._open_counts[position] += 1
-        self._ready = [position for position, count in enumerate(self._open_counts) if not count]
+                    self._pending_prerequisites[position] += 1
+        self._ready = [
+            position for position, count in enumerate(self._pending_prerequisites) if not count
+        ]
 
     def pop(self) -> Stack | None:
         return self._stacks[heapq.heappop(self._ready)] if self._ready else None
 
     def finish(self, stack: Stack) -> None:
         for position in self._followers[stack.id]:
-            self._open_counts[position] -= 1
-            if not self._open_counts[position]:
+            self._pending_prerequisites[position] -= 1
+            if not self._pending_prerequisites[position]:
                 heapq.heappush(self._ready, position)
 
 
-def _run_in_threads(
-    queue: _ReadyQueue, work: Callable[[Stack], _Result], workers: int, *, count: int
-) -> Iterator[_Result]:
-    from concurrent.futures import Future, ThreadPoolExecutor  # noqa: PLC0415 - slow to import
+class _Workers(Generic[_Result]):
+    """Threads that take stacks from the queue by themselves, so a slow consumer delays nothing."""
 
-    pool = ThreadPoolExecutor(workers, thread_name_prefix="stack")
-    finished: SimpleQueue[Future[_Result]] = SimpleQueue()
-    lock = RLock()
-    idle_workers = workers
-    is_closed = False
+    def __init__(self, queue: _ReadyQueue, work: Callable[[Stack], _Result], count: int) -> None:
+        from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - slow to import
 
-    def start_ready_stacks() -> None:
-        nonlocal idle_workers
-        with lock:
-            while idle_workers and not is_closed and (stack := queue.pop()) is not None:
-                idle_workers -= 1
-                pool.submit(work_and_continue, stack)
+        self._queue = queue
+        self._work = work
+        self._pool = ThreadPoolExecutor(count, thread_name_prefix="stack")
+        self._results: SimpleQueue[_Result | BaseException] = SimpleQueue()
+        self._lock = RLock()
+        self._idle_count = count
+        self._is_closed = False
 
-    # Workers start the next stacks themselves, so that a slow consumer delays nothing.
-    def work_and_continue(stack: Stack) -> None:
-        nonlocal idle_workers
-        future: Future[_Result] = Future()
+    def start_ready_stacks(self) -> None:
+        with self._lock:
+            while self._idle_count and not self._is_closed and (stack := self._queue.pop()):
+                self._idle_count -= 1
+                self._pool.submit(self._work_and_continue, stack)
+
+    def wait_for_result(self) -> _Result:
+        result = self._results.get()
+        if isinstance(result, BaseException):
+            raise result
+        return result
+
+    def close(self) -> None:
+        with self._lock:
+            self._is_closed = True
+        self._pool.shutdown(wait=True, cancel_futures=True)
+
+    def _work_and_continue(self, stack: Stack) -> None:
         try:
-            future.set_result(work(stack))
+            self._results.put(self._work(stack))
         except BaseException as error:  # noqa: BLE001 - raised again in the consumer's thread
-            future.set_exception(error)
-            finished.put(future)
+            self._results.put(error)
             return
 
-        finished.put(future)
-        with lock:
-            idle_workers += 1
-            queue.finish(stack)
-            start_ready_stacks()
-
-    try:
-        start_ready_stacks()
-        for _ in range(count):
-            yield finished.get().result()
-    finally:
-        with lock:
-            is_closed = True
-        pool.shutdown(wait=True, cancel_futures=True)
+        with self._lock:
+            self._idle_count += 1
+            self._queue.finish(stack)
+            self.start_ready_stacks()

@@ -39,7 +39,7 @@ class Resolution:
     notes: list[str] = field(default_factory=list)
 
     def as_failure(self) -> Failure:
-        """Return the failure that stands for a waiting stack."""
+        """Return the failure of a stack that waits for outputs."""
         waits_for = tuple(dict.fromkeys(self.waits_for))
         reason = describe_waiting(waits_for)
         return Failure(reason, notes=tuple(dict.fromkeys(self.notes)), waits_for=waits_for)
@@ -50,17 +50,25 @@ def resolve_settings(
     settings: Iterable[Setting],
     environment: Mapping[str, str],
     sources: Sources,
-    conceal: Callable[[Iterable[str]], None],
+    mask: Callable[[Iterable[str]], None],
 ) -> Resolution:
     """Find the value of each setting, and mask the secret ones."""
     resolution = Resolution()
     # Variables come first, because a missing one makes reading outputs pointless.
     for setting in sorted(settings, key=lambda setting: bool(setting.stack)):
-        value = _resolve_setting(setting, environment, sources, resolution)
-        if value is None:
+        value: SettingValue | AwaitedOutput
+        if setting.stack:
+            value = _read_output(setting, sources, resolution.notes)
+        elif setting.env:
+            value = _read_variable(setting, environment)
+        else:
+            value = SettingValue(setting.literal, setting.is_secret, is_literal=True)
+
+        if isinstance(value, AwaitedOutput):
+            resolution.waits_for.append(value)
             continue
         if value.is_secret:
-            conceal(list_scalars(value.value))
+            mask(list_scalars(value.value))
         resolution.values[setting.key] = value
     return resolution
 
@@ -71,24 +79,13 @@ def seal_outputs(seals: Seals, settings: Mapping[str, SettingValue]) -> Seals:
     return replace(seals, outputs="".join(digests))
 
 
-def _resolve_setting(
-    setting: Setting, environment: Mapping[str, str], sources: Sources, resolution: Resolution
-) -> SettingValue | None:
-    if setting.env:
-        value = _read_variable(setting, environment)
-        return SettingValue(str(value), setting.is_secret or isinstance(value, DecryptedValue))
-    if setting.stack:
-        return _resolve_output(setting, sources, resolution)
-    return SettingValue(setting.literal, setting.is_secret, is_literal=True)
-
-
-def _read_variable(setting: Setting, environment: Mapping[str, str]) -> str:
+def _read_variable(setting: Setting, environment: Mapping[str, str]) -> SettingValue:
     name = setting.env
     if is_own_secret(name):
         problem = "which is reserved for Sluiceway's own secrets"
         next_step = "Use another variable."
-    elif environment.get(name):
-        return environment[name]
+    elif value := environment.get(name):
+        return SettingValue(str(value), setting.is_secret or isinstance(value, DecryptedValue))
     else:
         problem = "which is empty" if name in environment else "which is not set"
         next_step = "Set it in this job, or in the stack's envFile."
@@ -100,10 +97,10 @@ def _read_variable(setting: Setting, environment: Mapping[str, str]) -> str:
     )
 
 
-def _resolve_output(
-    setting: Setting, sources: Sources, resolution: Resolution
-) -> SettingValue | None:
-    """Return the output's value, or add it to what the stack waits for."""
+def _read_output(
+    setting: Setting, sources: Sources, notes: list[str]
+) -> SettingValue | AwaitedOutput:
+    """Return the output's value, or that the stack has to wait for it. This adds to ``notes``."""
     source_id, name = setting.stack, setting.output
     outputs = sources.read_outputs(source_id)
     if isinstance(outputs, Failure):
@@ -111,18 +108,17 @@ def _resolve_output(
 
     output = outputs.values.get(name)
     if output is None or output.value is None:
-        _require_output_to_come(setting, outputs, sources)
-        resolution.waits_for.append(AwaitedOutput(source_id, name, "missing"))
+        if not _may_appear(setting, outputs, sources):
+            raise StepFailed(_missing_output_reason(setting, outputs))
         if outputs.declared is not None and name not in outputs.declared:
-            resolution.notes.append(f"{source_id} does not declare the output {name} yet.")
-        return None
+            notes.append(f"{source_id} does not declare the output {name} yet.")
+        return AwaitedOutput(source_id, name, "missing")
 
     forecast = sources.get_forecast(source_id) or Forecast()
     if forecast.may_change(name):
-        resolution.waits_for.append(AwaitedOutput(source_id, name, "changing"))
-        return None
+        return AwaitedOutput(source_id, name, "changing")
     if forecast.state == "failed":
-        resolution.notes.append(
+        notes.append(
             f"The preview of {source_id} failed, so its outputs may be about to change. This row "
             "uses those in its state."
         )
@@ -137,20 +133,21 @@ def _digest_output(setting: Setting, value: Any, seal_key: str) -> str:
     return "".join((seals.digests or {}).values())
 
 
-def _require_output_to_come(setting: Setting, outputs: Outputs, sources: Sources) -> None:
-    """Raise ``StepFailed`` if no deploy of the source would provide the missing output."""
-    source_id, name = setting.stack, setting.output
-    is_declared = None if outputs.declared is None else name in outputs.declared
+def _may_appear(setting: Setting, outputs: Outputs, sources: Sources) -> bool:
+    """Check whether a deploy of the source may provide an output that is missing now."""
     if not outputs.is_deployed:
-        return
+        return True
+    if outputs.declared is not None and setting.output not in outputs.declared:
+        return False
 
     # The state looks the same for a new output and a null one. Only a preview tells them apart.
-    if is_declared is not False:
-        forecast = sources.probe(source_id)
-        if forecast.state == "failed" or forecast.may_change(name):
-            return
+    forecast = sources.probe(setting.stack)
+    return forecast.state == "failed" or forecast.may_change(setting.output)
 
-    if is_declared or name in outputs.values:
+
+def _missing_output_reason(setting: Setting, outputs: Outputs) -> Reason:
+    source_id, name = setting.stack, setting.output
+    if name in outputs.values or name in (outputs.declared or ()):
         problem = "which is null"
         next_step = f"Give it a value in {source_id}, or remove the key from `set`."
     else:
@@ -160,4 +157,4 @@ def _require_output_to_come(setting: Setting, outputs: Outputs, sources: Sources
 
     what = f"set.{setting.key} reads the output {name} of {source_id}, {problem}"
     names = {"key": setting.key, "stack": source_id, "output": name}
-    raise StepFailed(Reason("preparation-failed", what, next_step, names=names))
+    return Reason("preparation-failed", what, next_step, names=names)

@@ -1,4 +1,4 @@
-"""The one place where the values that an adapter hands over leave a preview's result."""
+"""Replaces an adapter's raw values, which may be secret, with what ``--values`` may show."""
 
 from dataclasses import replace
 
@@ -9,7 +9,7 @@ from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.job import Job, Settings
 
-_FAILED = Note(
+_INTERNAL_ERROR_NOTE = Note(
     "This row has no values, because of an internal error. Please report it.", ABOUT_VALUES
 )
 
@@ -18,8 +18,7 @@ def replace_sides(job: Job, stack: Stack, row: Row, preview: Preview, settings: 
     """Remove the raw values from a row. If the job wants values, add those that may be shown."""
     if job.wants_values:
         row = _add_value_lines(job, stack, row, preview, settings)
-    drift = None if row.drift is None else _without_sides(row.drift)
-    return replace(row, changes=_without_sides(row.changes), drift=drift)
+    return row.map_changes(_without_sides)
 
 
 def _add_value_lines(job: Job, stack: Stack, row: Row, preview: Preview, settings: Settings) -> Row:
@@ -32,10 +31,8 @@ def _add_value_lines(job: Job, stack: Stack, row: Row, preview: Preview, setting
         )
     except Exception as error:  # noqa: BLE001 - the row is right, and can be deployed without them
         job.report_exception(stack, error)
-        return replace(row, has_values=True, notes=(*row.notes, _FAILED))
+        return replace(row, has_values=True).with_notes(_INTERNAL_ERROR_NOTE)
 
 
-def _without_sides(changes: tuple[Change, ...]) -> tuple[Change, ...]:
-    return tuple(
-        change if change.sides is None else replace(change, sides=None) for change in changes
-    )
+def _without_sides(change: Change) -> Change:
+    return change if change.sides is None else replace(change, sides=None)
