@@ -49,7 +49,7 @@ MOTO = "moto"
 
 TERRAGRUNT = "terragrunt"
 
-WRAPPED_BY_TERRAGRUNT = ("opentofu", "1.11.5")
+WRAPPED_BY_TERRAGRUNT = ("terraform", "1.15.5")
 """The tool that Terragrunt is recorded with, and its version."""
 
 FLOORS = {

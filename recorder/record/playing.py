@@ -247,7 +247,9 @@ class _TakePlayer:
         if self.scenario.needs_sops:
             variables["PATH"] += f":{resources.tool_directory('sops', FLOORS['sops'])}"
         if tool == TERRAGRUNT:
-            variables["PATH"] += f":{resources.tool_directory(*WRAPPED_BY_TERRAGRUNT)}"
+            # This comes first, because conda-forge installs a Terraform next to Terragrunt.
+            wrapped_directory = resources.tool_directory(*WRAPPED_BY_TERRAGRUNT)
+            variables["PATH"] = f"{wrapped_directory}:{variables['PATH']}"
 
         if plugin_directory := variables.get("HELM_PLUGINS"):
             # `helm env` prints this path, and only paths inside the take have a placeholder.
