@@ -11,7 +11,7 @@ from sluiceway.model.stacks import Stack
 from sluiceway.model.value_lines import SECRET
 from sluiceway.reports.lines import make_line
 from sluiceway.reports.text import stack_lines
-from sluiceway.values.guesses import guess_gaps
+from sluiceway.values.guesses import guess_gaps, includes_secret
 from sluiceway.values.names import can_be_secret, describes_secret, is_secret_name
 
 
@@ -40,6 +40,7 @@ def _hide_secrets(stack: Stack) -> Stack:
 
 
 def _hide(value: Any, name: str, *, is_secret: bool = False) -> Any:
+    """Hide the secret strings in a tree. ``is_secret`` is whether the parent's name suggests one."""
     is_secret = is_secret_name(name) or (is_secret and not describes_secret(name))
     if isinstance(value, dict):
         return {key: _hide(item, key, is_secret=is_secret) for key, item in value.items()}
@@ -48,7 +49,7 @@ def _hide(value: Any, name: str, *, is_secret: bool = False) -> Any:
     if not isinstance(value, str):
         return value
 
-    contains_secret = any(gap.replacement == SECRET for gap in guess_gaps(value))
+    contains_secret = includes_secret(guess_gaps(value))
     return SECRET if contains_secret or (is_secret and can_be_secret(value)) else value
 
 

@@ -1,6 +1,6 @@
 """Decides what ``--values`` shows, for all tools and formats. It does no I/O.
 
-``rows`` is the entry point, and works in two passes:
+``rows.add_value_lines`` is the entry point, and works in two passes:
 
 1. ``marking`` turns the sides of all changes into ``nodes``. It hides what is marked or looks like
    a secret (``names``, ``guesses``), parses embedded ``documents``, and collects those secrets.

@@ -1,13 +1,15 @@
 """Compares the two sides of a field, and describes each difference in one ``ValueLine``.
 
-A secret that has been replaced is no longer known. So an old value is hidden if either side holds
-a secret, or if the new one refers to a secret. In a stack that has secrets, it is also hidden if it
-is removed, or if its successor is not known yet.
+A secret that has been replaced is no longer known, so it can't be searched for. An old value is
+therefore hidden in two cases:
+
+- ``hides_old``: either side contains a secret, or the new one refers to a secret.
+- ``hides_removed``: the stack has secrets, and the value is removed or its successor is unknown.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from sluiceway.model.changes import EditOp, ValueLine, ValueRemark
 from sluiceway.model.paths import ItemName, Path, Segment, write_path
@@ -35,6 +37,15 @@ _MAX_TREE_LENGTH = 160
 _HIDDEN_KEY = "***"
 
 
+class _Pairing(NamedTuple):
+    """How the items of two lists correspond, and what each is called in a path."""
+
+    new_indexes: dict[int, int]
+    """By old index. An item that is removed is missing."""
+    old_segments: Sequence[Segment]
+    new_segments: Sequence[Segment]
+
+
 class Comparer:
     """Compares the fields of one object."""
 
@@ -42,13 +53,15 @@ class Comparer:
         """``hides_removed`` is a function because it is costly, and seldom needed."""
         self._redactor = redactor
         self._writer = Writer(redactor)
+        self._hiding_writer = Writer(redactor, hides_strings=True)
         self._address = address
         self._hides_removed = hides_removed
 
     def compare_sides(self, sides: FieldSides) -> Iterator[ValueLine]:
         """Yield the lines for sides that are already marked."""
         old, new = sides.before, sides.after
-        if not sides.path and old is MISSING and isinstance(new, dict):
+        is_new_object = not sides.path and old is MISSING and isinstance(new, dict)
+        if is_new_object:
             if new:
                 yield ValueLine("add", "", block=_add_signs(" ", self._writer.write_block(new)))
             return
@@ -105,79 +118,89 @@ class Comparer:
     def _compare_lists(
         self, path: Path, old: list[Any], new: list[Any], *, hides_old: bool
     ) -> Iterator[ValueLine]:
-        old_segments: list[Segment] = list(range(len(old)))
-        new_segments: list[Segment] = list(range(len(new)))
         names = find_item_names(old, new)
         if names and self._adds_secret_name(*names):
             names = None
+
         if names:
-            old_names, new_names = names
-            new_indexes = {name: index for index, name in enumerate(new_names)}
-            pairs = {
-                i: new_indexes[name] for i, name in enumerate(old_names) if name in new_indexes
-            }
-            old_segments = [self._redact_segment(ItemName(name)) for name in old_names]
-            new_segments = [self._redact_segment(ItemName(name)) for name in new_names]
+            pairing = self._pair_by_name(*names)
         else:
-            pairs = pair_items(old, new)
+            pairing = _Pairing(pair_items(old, new), range(len(old)), range(len(new)))
             # The pairs are a guess, so any old item may be what a secret item replaces.
-            hides_old = hides_old or self._redactor.holds_secret([old, new])
+            hides_old = hides_old or self._redactor.contains_secret([old, new])
 
         is_unordered = is_set(old, new)
         if is_unordered:
             old, new = list(map(omit_empty_fields, old)), list(map(omit_empty_fields, new))
-        elif (order := [pairs[index] for index in sorted(pairs)]) != sorted(order):
-            yield self._describe_reorder(path, names[1] if names else new, order)
+        else:
+            yield from self._describe_reorder(path, names[1] if names else new, pairing)
 
         for index, item in enumerate(old):
-            if index not in pairs:
-                item_path = (*path, old_segments[index])
+            if index not in pairing.new_indexes:
+                item_path = (*path, pairing.old_segments[index])
                 yield from self._compare(item_path, item, MISSING, hides_old=hides_old)
 
-        old_items = {new_index: old[old_index] for old_index, new_index in pairs.items()}
+        old_items = {new_index: old[index] for index, new_index in pairing.new_indexes.items()}
         for index, item in enumerate(new):
             old_item = old_items.get(index, MISSING)
-            lines = self._compare((*path, new_segments[index]), old_item, item, hides_old=hides_old)
+            item_path = (*path, pairing.new_segments[index])
+            lines = self._compare(item_path, old_item, item, hides_old=hides_old)
             if is_unordered and not names:
                 lines = self._add_context(lines, old_item, item)
             yield from lines
 
-    def _describe_reorder(self, path: Path, items: list[Any], old_order: list[int]) -> ValueLine:
-        """Show the items that stay in both orders, if they fit on a line."""
-        old = self._writer.write_line([items[index] for index in old_order], _MAX_TREE_LENGTH)
-        new = self._writer.write_line([items[i] for i in sorted(old_order)], _MAX_TREE_LENGTH)
+    def _pair_by_name(self, old_names: list[str], new_names: list[str]) -> _Pairing:
+        indexes_by_name = {name: index for index, name in enumerate(new_names)}
+        new_indexes = {
+            index: indexes_by_name[name]
+            for index, name in enumerate(old_names)
+            if name in indexes_by_name
+        }
+        return _Pairing(
+            new_indexes,
+            old_segments=[self._redact_segment(ItemName(name)) for name in old_names],
+            new_segments=[self._redact_segment(ItemName(name)) for name in new_names],
+        )
+
+    def _describe_reorder(
+        self, path: Path, new_items: list[Any], pairing: _Pairing
+    ) -> Iterator[ValueLine]:
+        """Yield a line if the remaining items change places, with both orders if they fit on it."""
+        old_order = [pairing.new_indexes[index] for index in sorted(pairing.new_indexes)]
+        new_order = sorted(old_order)
+        if old_order == new_order:
+            return
+
+        old = self._writer.write_line([new_items[index] for index in old_order], _MAX_TREE_LENGTH)
+        new = self._writer.write_line([new_items[index] for index in new_order], _MAX_TREE_LENGTH)
         # An item that also changes would be shown with its new value in the old order.
-        if old is None or new is None or any(isinstance(item, dict) for item in items):
-            return ValueLine("reorder", write_path(path))
-        return ValueLine("reorder", write_path(path), old, new)
+        if old is None or new is None or any(isinstance(item, dict) for item in new_items):
+            old = new = None
+        yield ValueLine("reorder", write_path(path), old, new)
 
     def _add_context(self, lines: Iterator[ValueLine], old: Any, new: Any) -> Iterator[ValueLine]:
         """Say on the first line which item of a set changes, because its index means nothing."""
-        for line in lines:
-            if isinstance(old, dict) and isinstance(new, dict):
-                unchanged = {key: child for key, child in new.items() if old.get(key) == child}
-                context = self._writer.write_line(unchanged, _MAX_TREE_LENGTH)
-                yield replace(line, context=context if unchanged and context else "")
-            else:
-                yield line
-            break
+        if isinstance(old, dict) and isinstance(new, dict) and (first_line := next(lines, None)):
+            unchanged = {key: child for key, child in new.items() if old.get(key) == child}
+            context = self._writer.write_line(unchanged, _MAX_TREE_LENGTH) if unchanged else None
+            yield replace(first_line, context=context or "")
         yield from lines
 
     def _compare_documents(
         self, path: Path, old: Document, new: Document, *, hides_old: bool
     ) -> Iterator[ValueLine]:
-        hides_old = hides_old or self._redactor.holds_secret([old, new])
+        hides_old = hides_old or self._redactor.contains_secret([old, new])
         lines = list(self._compare(path, old.tree, new.tree, hides_old=hides_old))
         yield from lines
 
         is_yaml = "YAML" in (old.language, new.language)
-        if not is_yaml or list_comments(old.text) == list_comments(new.text):
-            if not lines:
-                yield ValueLine("change", write_path(path), remark="layout")
-        elif lines:
+        comments_differ = is_yaml and list_comments(old.text) != list_comments(new.text)
+        if comments_differ and lines:
             yield ValueLine("change", write_path(path), remark="comments")
-        else:
+        elif comments_differ:
             yield self._describe_change(path, old.text, new.text, hides_old=hides_old)
+        elif not lines:
+            yield ValueLine("change", write_path(path), remark="layout")
 
     def _describe_change(self, path: Path, old: Any, new: Any, *, hides_old: bool) -> ValueLine:
         """Describe a value that is added, removed or replaced as a whole."""
@@ -185,7 +208,7 @@ class Comparer:
         line = ValueLine(_get_op(old, new), write_path(path))
         if old is not MISSING and redactor.is_secret(new):
             if old in (NULL, ""):
-                return replace(line, old=self._writer.write_line(old, 0), new=SECRET)
+                return replace(line, old=self._writer.write_scalar(old), new=SECRET)
             remark = _compare_secrets(old, new, if_unknown="may-change")
             return replace(line, old=SECRET, new=SECRET, remark=remark)
         if all(isinstance(side, Withheld) and side.label == DIGEST for side in (old, new)):
@@ -193,7 +216,7 @@ class Comparer:
 
         if old is not MISSING:
             adds_reference = count_secret_references(new) > count_secret_references(old)
-            hides_old = hides_old or adds_reference or redactor.holds_secret([old, new])
+            hides_old = hides_old or adds_reference or redactor.contains_secret([old, new])
 
         old, new = _omit_item_name(path, old), _omit_item_name(path, new)
         old_text, new_text = _get_text(old), _get_text(new)
@@ -204,7 +227,25 @@ class Comparer:
         if not hides_old and _has_strings(old) and self._hides_removed():
             hides_old = True
             old = reveal_vocabulary(old, _get_last_key(path))
-        return _describe_replacement(line, (Writer(redactor, hides_old), old), (self._writer, new))
+        return self._describe_replacement(line, old, new, hides_old=hides_old)
+
+    def _describe_replacement(
+        self, line: ValueLine, old: Any, new: Any, *, hides_old: bool
+    ) -> ValueLine:
+        """Write both sides on the line if they fit, and otherwise both in a block."""
+        old_writer = self._hiding_writer if hides_old else self._writer
+        has_old, has_new = old is not MISSING, new is not MISSING
+        old_text = old_writer.write_line(old, _MAX_TREE_LENGTH) if has_old else None
+        new_text = self._writer.write_line(new, _MAX_TREE_LENGTH) if has_new else None
+
+        is_too_long = (has_old and old_text is None) or (has_new and new_text is None)
+        if is_too_long:
+            removed = _add_signs("-", old_writer.write_block(old)) if has_old else ()
+            added = _add_signs("+", self._writer.write_block(new)) if has_new else ()
+            return replace(line, block=removed + added)
+
+        remark: ValueRemark | None = "changes" if old_text == new_text else None
+        return replace(line, old=old_text, new=new_text, remark=remark)
 
     def _describe_text_change(
         self, line: ValueLine, old: str, new: str, *, hides_old: bool
@@ -215,7 +256,7 @@ class Comparer:
             block = diff_texts(old, new, redactor, hides_old=hides_old, hides_removed=hides_removed)
             return replace(line, block=block)
         if hides_old:
-            return replace(line, old=HIDDEN, new=self._writer.write_line(new, 0))
+            return replace(line, old=HIDDEN, new=self._writer.write_scalar(new))
 
         old, new = cut_pair(redactor.redact(old), redactor.redact(new), MAX_VALUE_LENGTH)
         remark: ValueRemark | None = "changes" if old == new else None
@@ -228,30 +269,12 @@ class Comparer:
         return ItemName(name) if isinstance(segment, ItemName) else name
 
 
-def _describe_replacement(
-    line: ValueLine, old_side: tuple[Writer, Any], new_side: tuple[Writer, Any]
-) -> ValueLine:
-    """Write both sides on the line if they fit, and otherwise both in a block."""
-    sides = {"-": old_side, "+": new_side}
-    sides = {sign: side for sign, side in sides.items() if side[1] is not MISSING}
-    texts = {
-        sign: writer.write_line(node, _MAX_TREE_LENGTH) for sign, (writer, node) in sides.items()
-    }
-    if None not in texts.values():
-        old, new = texts.get("-"), texts.get("+")
-        return replace(line, old=old, new=new, remark="changes" if old == new else None)
-
-    block: tuple[str, ...] = ()
-    for sign, (writer, node) in sides.items():
-        block += _add_signs(sign, writer.write_block(node))
-    return replace(line, block=block)
-
-
 def _omit_item_name(path: Path, node: Any) -> Any:
     """Leave out the name of a list item that its path already has, unless nothing else is left."""
     if not path or not isinstance(path[-1], ItemName) or not isinstance(node, dict):
         return node
-    return {key: child for key, child in node.items() if (key, child) != ("name", path[-1])} or node
+    other_fields = {key: child for key, child in node.items() if (key, child) != ("name", path[-1])}
+    return other_fields or node
 
 
 def _add_signs(sign: str, lines: list[str]) -> tuple[str, ...]:

@@ -80,10 +80,16 @@ def _build_node(event: Any, events: Iterator[Any], depth: int) -> Any:
     if isinstance(event, yaml.SequenceStartEvent):
         return items
 
-    keys = [key.text if isinstance(key, Bare) else key for key in items[::2]]
-    if not all(isinstance(key, str) and (depth or " " not in key) for key in keys):
-        raise ValueError("not the keys of a configuration file")
+    keys = [_read_key(node, is_top_level=depth == 0) for node in items[::2]]
     return _build_map(list(zip(keys, items[1::2], strict=True)))
+
+
+def _read_key(node: Any, *, is_top_level: bool) -> str:
+    key = node.text if isinstance(node, Bare) else node
+    # A top-level key with a space is probably a line of a script or of prose.
+    if not isinstance(key, str) or (is_top_level and " " in key):
+        raise ValueError("not a key of a configuration file")
+    return key
 
 
 def _build_map(pairs: list[tuple[str, Any]]) -> dict[str, Any]:

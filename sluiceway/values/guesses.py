@@ -5,7 +5,7 @@ that it has read, so all of them take linear time.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from sluiceway.job_log.gaps import Gap
 from sluiceway.model.value_lines import DIGEST, SECRET
@@ -13,7 +13,8 @@ from sluiceway.values.names import can_be_secret, describes_secret, is_digest, i
 
 _KEYWORD = re.compile(r"pass|pw|secret|token|key|cred|auth|checksum|hash|digest|md5|sha|etag")
 
-# Each of these ends where the value of `name` starts.
+# Each of these five ends where the value of `name` starts.
+# `password: x`, `export PASSWORD=x` or `"password" => "x"`
 _ASSIGNMENT = re.compile(
     r"""
     (?P<indent> ^[ \t]*+ (?:export[ ]|-[ ])? )?
@@ -23,12 +24,16 @@ _ASSIGNMENT = re.compile(
     """,
     re.MULTILINE | re.VERBOSE,
 )
+# `--password x` or `"--password", "x"`
 _OPTION = re.compile(r"""(?<![^\s"'])--?(?P<name>[\w.-]++)(?:[ \t]++|",\s*+(?="))(?!"?-)""")
+# `requirepass x` or `ENV PASSWORD x`, on a line of its own
 _DIRECTIVE = re.compile(
     r"^[ \t]*+(?:(?:ENV|ARG|SetEnv|set)[ ])?(?P<name>[\w.-]++)[ \t]++(?=[^\s=:]\S*+[ \t\r]*+$)",
     re.MULTILINE,
 )
+# `define("PASSWORD", "x")`
 _CALL = re.compile(r"""\b(?:define|setenv|setProperty)\([ ]*+["'](?P<name>[\w.-]++)["'],[ ]*+""")
+# `name: PASSWORD, value: x`
 _NAME_AND_VALUE = re.compile(
     r"""\b(?:name|key)[\\"']*+\s*+[:=]\s*+[\\"']*+(?P<name>[\w./-]++)"""
     r"""[\\"',\s]*+value[\\"']*+\s*+[:=][ \t]*+""",
@@ -37,8 +42,11 @@ _NAME_AND_VALUE = re.compile(
 
 _QUOTED_VALUE = re.compile(
     r"""
-    (?P<fence>"{3}|'{3}) (?P<triple>.*?) (?=(?P=fence)|\Z) | \[\s*+(?=["']) (?P<list>[^\]]*+) |
-    "(?P<double>(?>[^"\\]|\\.)*+) | '(?P<single>(?>[^']|'')*+) | \\++"(?P<escaped>[^"\n]*+)
+      (?P<fence>"{3}|'{3}) (?P<triple>.*?) (?=(?P=fence)|\Z)
+    | \[\s*+(?=["']) (?P<list>[^\]]*+)
+    | "(?P<double>(?>[^"\\]|\\.)*+)
+    | '(?P<single>(?>[^']|'')*+)
+    | \\++"(?P<escaped>[^"\n]*+)
     """,
     re.DOTALL | re.VERBOSE,
 )
@@ -49,10 +57,14 @@ _NEXT_LINE = re.compile(r"\n(?P<indent>[ \t]*+)(?P<text>[^\n]*+)")
 _REST_OF_LINE = re.compile(r"[^\r\n]*+")
 _JSON_LITERAL = re.compile(r"[^\s,{}\[\]]*+")
 _WORD = re.compile(r"""[^\s"']*+""")
-_WORD_AFTER = {"?": re.compile(r"""[^\s"'&]*+"""), ";": re.compile(r"""[^\n"';]*+""")}
-_WORD_AFTER["&"] = _WORD_AFTER["?"]
+_QUERY_VALUE = re.compile(r"""[^\s"'&]*+""")
+_CONNECTION_STRING_VALUE = re.compile(r"""[^\n"';]*+""")
+_VALUE_BY_SEPARATOR = {"?": _QUERY_VALUE, "&": _QUERY_VALUE, ";": _CONNECTION_STRING_VALUE}
+"""The character before a name says where its value ends."""
+_MAX_DIGEST_LENGTH = 256
 
-# In these, the group `secret` is hidden. Each comes with a lower-case string that it requires.
+# The group `secret` of these patterns is hidden. To save time, a pattern is only tried on a text
+# that contains the lower-case string before it.
 _SECRET_FORMS = (
     (
         "private key",
@@ -106,6 +118,10 @@ def guess_gaps(text: str) -> Iterator[Gap]:
         yield Gap(*match.span(), DIGEST)
 
 
+def includes_secret(gaps: Iterable[Gap]) -> bool:
+    return any(gap.replacement == SECRET for gap in gaps)
+
+
 def _find_url_credentials(text: str) -> Iterator[Gap]:
     for match in _URL_CREDENTIALS.finditer(text):
         # Without a password, the user may be a token, unless it is a word such as `git`.
@@ -126,11 +142,12 @@ def _find_named_values(text: str, pattern: re.Pattern[str]) -> Iterator[Gap]:
             start, position = _find_value(text, match)
             value = text[start:position].rstrip()
             is_json_literal = start == match.end() and match.groupdict().get("quote")
-            if can_be_secret(value) and not (is_json_literal and _is_number(value)):
+            is_json_number = is_json_literal and _is_number(value)
+            if can_be_secret(value) and not is_json_number:
                 yield Gap(start, start + len(value), SECRET)
         elif _KEYWORD.search(name.lower()):
             # The limit keeps this linear, as the search goes on inside the value.
-            word = _WORD.match(text[position : position + 256].lstrip("\\\"'"))
+            word = _WORD.match(text[position : position + _MAX_DIGEST_LENGTH].lstrip("\\\"'"))
             if word and is_digest(name, word[0]):
                 start = text.index(word[0], position)
                 yield Gap(start, start + len(word[0]), DIGEST)
@@ -139,19 +156,27 @@ def _find_named_values(text: str, pattern: re.Pattern[str]) -> Iterator[Gap]:
 def _find_nested_values(text: str) -> Iterator[Gap]:
     """Yield the values one level below a YAML key such as ``passwords``."""
     for parent in _PARENT_KEY.finditer(text):
-        line = _NEXT_LINE.match(text, parent.end())
-        if not line or not is_secret_name(parent["name"]):
+        if not is_secret_name(parent["name"]):
             continue
-        indent = line["indent"]
-        is_list = indent == parent["indent"]
-        while line and line["indent"] == indent and len(indent) >= len(parent["indent"]):
-            if is_list and not line["text"].startswith("- "):
-                break
+        for line in _find_child_lines(text, parent):
             start = line.start("text")
             child = _CHILD.fullmatch(text, start, start + len(line["text"].rstrip()))
             if child and _is_secret_child(child["key"] or "", child["value"]):
                 yield Gap(*child.span("value"), SECRET)
-            line = _NEXT_LINE.match(text, line.end())
+
+
+def _find_child_lines(text: str, parent: re.Match[str]) -> Iterator[re.Match[str]]:
+    """Yield the lines after a YAML key for as long as they have the indent of the first."""
+    line = _NEXT_LINE.match(text, parent.end())
+    if line is None or len(line["indent"]) < len(parent["indent"]):
+        return
+
+    indent = line["indent"]
+    # Only the items of a list can have the same indent as their key.
+    prefix = "- " if indent == parent["indent"] else ""
+    while line and line["indent"] == indent and line["text"].startswith(prefix):
+        yield line
+        line = _NEXT_LINE.match(text, line.end())
 
 
 def _is_secret_child(key: str, value: str) -> bool:
@@ -176,7 +201,7 @@ def _find_value(text: str, name_match: re.Match[str]) -> tuple[int, int]:
         pattern = _JSON_LITERAL
     else:
         name_start = name_match.start("name")
-        pattern = _WORD_AFTER.get(text[name_start - 1 : name_start], _WORD)
+        pattern = _VALUE_BY_SEPARATOR.get(text[name_start - 1 : name_start], _WORD)
     value = pattern.match(text, start)
     return value.span() if value else (start, start)
 

@@ -5,6 +5,7 @@ from dataclasses import replace
 from enum import Enum, auto
 from typing import Any
 
+from sluiceway.model.changes import Change
 from sluiceway.model.paths import ItemName
 from sluiceway.model.sides import MISSING, UNKNOWN, FieldSides, Sensitive, Unordered
 from sluiceway.model.text import format_count
@@ -31,14 +32,16 @@ _MIN_DISTINCT_CHARACTERS = 40
 
 
 class _Suspicion(Enum):
-    """Why the strings at a place are taken for secrets."""
+    """Why the strings in a field are assumed to be secrets."""
 
     NONE = auto()
     OWN_NAME = auto()
+    """As in ``password: ...``."""
     PARENT_NAME = auto()
     """As in ``passwords: {alice: ...}``."""
 
     def of_child(self, key: str) -> "_Suspicion":
+        """Return the suspicion one level down. Keys such as ``value`` don't count as a level."""
         if is_secret_name(key):
             return _Suspicion.OWN_NAME
         if self is _Suspicion.NONE:
@@ -50,16 +53,16 @@ class _Suspicion(Enum):
         return _Suspicion.NONE
 
 
-class Marker:
+class TreeMarker:
     """Marks the trees of one row. ``secrets`` are then hidden wherever else they appear."""
 
     def __init__(self) -> None:
         self.secrets: set[str] = set()
 
-    def mark_sides(self, sides: FieldSides) -> FieldSides:
-        name, suspicion = _read_path(sides)
-        before = self.mark(sides.before, name, suspicion)
-        return replace(sides, before=before, after=self.mark(sides.after, name, suspicion))
+    def mark_change(self, change: Change) -> Change:
+        if change.sides is None:
+            return change
+        return replace(change, sides=tuple(map(self._mark_sides, change.sides)))
 
     def mark(
         self, value: Any, name: str = "", suspicion: _Suspicion = _Suspicion.NONE, depth: int = 0
@@ -86,6 +89,12 @@ class Marker:
             return self._mark_map(value, suspicion, depth + 1)
         return self._mark_list(value, name, suspicion, depth + 1)
 
+    def _mark_sides(self, sides: FieldSides) -> FieldSides:
+        name, suspicion = _find_name_and_suspicion(sides)
+        before = self.mark(sides.before, name, suspicion)
+        after = self.mark(sides.after, name, suspicion)
+        return replace(sides, before=before, after=after)
+
     def _mark_map(self, mapping: dict[Any, Any], suspicion: _Suspicion, depth: int) -> Any:
         # To the tools, a field that is null is not set.
         children = {
@@ -108,18 +117,17 @@ class Marker:
         marked = Unordered() if isinstance(items, Unordered) else list[Any]()
         previous = None
         for item in items:
-            is_secret_option = _is_option(previous) and is_secret_name(str(previous))
-            if is_secret_option and not str(item if isinstance(item, str) else "").startswith("--"):
-                marked.append(self.mark(item, name, _Suspicion.OWN_NAME, depth))
-            else:
-                marked.append(self.mark(item, name, suspicion, depth))
+            item_suspicion = (
+                _Suspicion.OWN_NAME if _is_secret_argument(previous, item) else suspicion
+            )
+            marked.append(self.mark(item, name, item_suspicion, depth))
             previous = item
         return marked
 
     def _mark_string(self, text: str, name: str, suspicion: _Suspicion, depth: int) -> Any:
         if suspicion is not _Suspicion.NONE and can_be_secret(text):
             return self._withhold_secret(text)
-        # Registries keep `user:password` under this name, which elsewhere is a method.
+        # Registries keep `user:password` under `auth`. Elsewhere that key names a login method.
         if name == "auth" and ":" in (decode_base64(text) or ""):
             return self._withhold_secret(text)
         if is_digest(name, text):
@@ -130,7 +138,8 @@ class Marker:
         if parsed := parse_document(text):
             language, tree = parsed
             marked = self.mark(tree, depth=depth + 1)
-            return Document(text, language, marked, "\0".join(_list_scalars(tree, keys=True)))
+            scalars = _list_scalars(tree, include_keys=True)
+            return Document(text, language, marked, "\0".join(scalars))
         self._collect_guesses(text)
         return text
 
@@ -156,8 +165,8 @@ class Marker:
                 self.secrets.add(guess)
 
 
-def _read_path(sides: FieldSides) -> tuple[str, _Suspicion]:
-    """Return the name that a field's value goes by, and what its path says about it."""
+def _find_name_and_suspicion(sides: FieldSides) -> tuple[str, _Suspicion]:
+    """Derive both from a field's path. The name of ``env[TOKEN].value`` is ``TOKEN``."""
     name = ""
     suspicion = _Suspicion.NONE
     item_name = ""
@@ -176,7 +185,7 @@ def _read_path(sides: FieldSides) -> tuple[str, _Suspicion]:
 
 def _find_variable_name(key: str, mapping: dict[str, Any]) -> str:
     """Return the name for the ``value`` of a pair such as ``{name, value}``, or else ``key``."""
-    if key[-len("value") :].lower() != "value":
+    if not key.lower().endswith("value"):
         return key
     prefix = key[: -len("value")]
     for name_key in ("name", "Name", "key", "Key", f"{prefix}Name", f"{prefix}Key"):
@@ -185,14 +194,17 @@ def _find_variable_name(key: str, mapping: dict[str, Any]) -> str:
     return key
 
 
-def _is_option(item: Any) -> bool:
-    return isinstance(item, str) and _OPTION.fullmatch(item) is not None
+def _is_secret_argument(previous: Any, item: Any) -> bool:
+    """Check for the item after an option such as ``--password``, unless it is the next option."""
+    is_after_option = isinstance(previous, str) and _OPTION.fullmatch(previous) is not None
+    is_option = isinstance(item, str) and item.startswith("--")
+    return is_after_option and is_secret_name(previous) and not is_option
 
 
-def _list_scalars(tree: Any, *, keys: bool = False) -> list[str]:
+def _list_scalars(tree: Any, *, include_keys: bool = False) -> list[str]:
     scalars = []
     for key, node in walk(tree):
-        if keys:
+        if include_keys:
             scalars.append(key)
         if bare := to_bare(node):
             scalars.append(bare.text)

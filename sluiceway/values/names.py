@@ -112,6 +112,7 @@ def _is_secret_name(name: str) -> bool:
     if phrase.endswith("secret id"):
         return True
 
+    # The next word or the last one may show that this only describes a secret: `token_file_path`.
     following_words = phrase[matches[-1].end() :].split()
     return _DESCRIBING_WORDS.isdisjoint(following_words[:1] + following_words[-1:])
 

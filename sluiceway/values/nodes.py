@@ -26,7 +26,7 @@ _REFERENCE_TEXT = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class Bare:
-    """A number, a boolean or null, as it is written."""
+    """A scalar that is written without quotes: a number, a boolean or null."""
 
     text: str
 
@@ -84,7 +84,7 @@ def walk(value: Any) -> Iterator[tuple[str, Any]]:
 
 
 def identify(value: Any) -> object:
-    """Return what equal values have in common. If a part is unknown, nothing equals the result."""
+    """Return a digest for comparisons, or a unique object if a part of the value is unknown."""
     digest = hashlib.sha256()
     for key, node in walk(value):
         if node is UNKNOWN:
@@ -110,6 +110,5 @@ def count_secret_references(node: Any) -> int:
         return 0
 
     keys = [key for key, child in node.items() if child is not MISSING]
-    return len(list(filter(_REFERENCE_KEY.search, keys))) + count_secret_references(
-        [*node.values()]
-    )
+    reference_keys = [key for key in keys if _REFERENCE_KEY.search(key)]
+    return len(reference_keys) + sum(map(count_secret_references, node.values()))

@@ -44,16 +44,19 @@ def is_set(old: list[Any], new: list[Any]) -> bool:
 
 
 def _count_lines(pairs: dict[int, int], old: list[Any], new: list[Any]) -> int:
-    changed_leaves = (changed_paths(old[index], new[pairs[index]]) for index in pairs)
-    unpaired = len(old) + len(new) - 2 * len(pairs)
+    """Count the lines for this pairing: added and removed items, changed leaves, and a reorder."""
+    count = len(old) + len(new) - 2 * len(pairs)
+    for old_index, new_index in pairs.items():
+        count += len(list(changed_paths(old[old_index], new[new_index])))
+
     order = [pairs[index] for index in sorted(pairs)]
-    return sum(len(list(paths)) for paths in changed_leaves) + unpaired + (order != sorted(order))
+    return count if order == sorted(order) else count + 1
 
 
 def _list_names(items: Sequence[Any], key: str) -> list[str] | None:
     names = [item.get(key) for item in items if isinstance(item, dict)]
-    strings = [name for name in names if isinstance(name, str) and name]
-    return strings if len(set(strings)) == len(items) else None
+    valid_names = [name for name in names if isinstance(name, str) and name]
+    return valid_names if len(set(valid_names)) == len(items) else None
 
 
 def _pair_set_items(old: list[Any], new: list[Any]) -> dict[int, int]:
@@ -79,9 +82,11 @@ def _pair_by_likeness(old: dict[int, set[str]], new: dict[int, set[str]]) -> dic
 
     candidates = []
     for (old_index, old_fields), (new_index, new_fields) in product(old.items(), new.items()):
-        size = max(len(old_fields), len(new_fields))
-        # Scalars have no fields, so they are alike only if there is no other choice.
-        likeness = len(old_fields & new_fields) / size if size else len(old) == len(new) == 1
+        if field_count := max(len(old_fields), len(new_fields)):
+            likeness = len(old_fields & new_fields) / field_count
+        else:
+            # Scalars have no fields, so they are alike only if there is no other choice.
+            likeness = 1 if len(old) == len(new) == 1 else 0
         if likeness >= _MIN_LIKENESS:
             candidates.append((-likeness, old_index, new_index))
 
@@ -98,7 +103,7 @@ def _list_fields(item: Any) -> set[str]:
     """Return the fields that are set. All items have the empty ones in common."""
     if not isinstance(item, dict):
         return set()
-    return {_serialize(field) for field in item.items() if field[1] not in ("", [], {})}
+    return {_serialize([key, value]) for key, value in item.items() if value not in ("", [], {})}
 
 
 def _serialize(item: Any) -> str:

@@ -5,14 +5,13 @@ import re
 from base64 import b64decode, b64encode
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator
-from itertools import accumulate
 from typing import Any
 
 from sluiceway.job_log.gaps import Gap, apply_gaps
 from sluiceway.job_log.masking import Masker
 from sluiceway.job_log.spellings import MIN_MASKED_LENGTH
 from sluiceway.model.value_lines import SECRET
-from sluiceway.values.guesses import guess_gaps
+from sluiceway.values.guesses import guess_gaps, includes_secret
 from sluiceway.values.nodes import Bare, Document, Withheld
 
 _Span = tuple[int, int]
@@ -46,7 +45,7 @@ class Redactor:
         self._gaps_by_text: dict[str, list[Gap]] = {}
 
     def redact(self, text: str) -> str:
-        """Replace secrets and digests. Each line of the result belongs to that of ``text``."""
+        """Replace secrets and digests line by line, so that the number of lines stays the same."""
         line_gaps = []
         for start, end, replacement in self._find_gaps(text):
             position = start
@@ -58,7 +57,7 @@ class Redactor:
         return apply_gaps(text, line_gaps)
 
     def redact_name(self, name: str) -> str:
-        """Replace the secrets in a key or in the name of a list item, as rows do anyway."""
+        """Replace the secrets in a key or an item's name with ``***``, as rows do without values."""
         gaps = [gap for gap in self._find_gaps(name) if gap.replacement == SECRET]
         long_gaps = [Gap(start, end) for start, end, _ in gaps if end - start >= MIN_MASKED_LENGTH]
         return apply_gaps(name, long_gaps)
@@ -70,20 +69,21 @@ class Redactor:
         if isinstance(node, Bare):
             is_short_secret = node.text in self._short_secrets and len(node.text) >= _MIN_DIGITS
             return is_short_secret or any(self._find_known(node.text))
-        if not isinstance(node, str) or not self.holds_secret(node):
+        if not isinstance(node, str) or not self.contains_secret(node):
             return False
-        return not apply_gaps(node, [Gap(*gap[:2], "") for gap in self._find_gaps(node)]).strip()
+        deletions = [gap._replace(replacement="") for gap in self._find_gaps(node)]
+        return not apply_gaps(node, deletions).strip()
 
-    def holds_secret(self, node: Any) -> bool:
+    def contains_secret(self, node: Any) -> bool:
         """Check whether any part of a node is a secret."""
         if isinstance(node, Document):
-            return self.holds_secret(node.tree) or any(self._find_known(node.text))
+            return self.contains_secret(node.tree) or any(self._find_known(node.text))
         if isinstance(node, dict):
-            return any(map(self.holds_secret, node.values()))
+            return any(map(self.contains_secret, node.values()))
         if isinstance(node, list):
-            return any(map(self.holds_secret, node))
+            return any(map(self.contains_secret, node))
         if isinstance(node, str):
-            return any(gap.replacement == SECRET for gap in self._find_gaps(node))
+            return includes_secret(self._find_gaps(node))
         return self.is_secret(node)
 
     def can_show_as_tree(self, document: Document) -> bool:
@@ -93,8 +93,8 @@ class Redactor:
             return True
         if len(secrets) > _MAX_SECRETS_IN_DOCUMENT:
             return False
-        spellings = (document.scalars, json.dumps(document.scalars))
-        return all(any(secret in scalars for scalars in spellings) for secret in secrets)
+        escaped_scalars = json.dumps(document.scalars)
+        return all(secret in document.scalars or secret in escaped_scalars for secret in secrets)
 
     def _find_gaps(self, text: str) -> list[Gap]:
         if text not in self._gaps_by_text:
@@ -102,6 +102,7 @@ class Redactor:
         return self._gaps_by_text[text]
 
     def _search(self, text: str, decodings: int) -> list[Gap]:
+        """Find secrets and digests, also inside up to ``decodings`` layers of base64."""
         if text.strip() in self._short_secrets:
             return [Gap(0, len(text), SECRET)]
 
@@ -110,50 +111,68 @@ class Redactor:
             spans += (match.span() for match in self._short_pattern.finditer(text))
         if "\n" in text.strip():
             spans += self._find_wrapped(text, decodings)
-        return _merge([*(Gap(start, end, SECRET) for start, end in spans), *guess_gaps(text)])
+        secret_gaps = [Gap(start, end, SECRET) for start, end in spans]
+        return _merge([*secret_gaps, *guess_gaps(text)])
 
     def _find_known(self, text: str) -> Iterator[_Span]:
         for masker in self._maskers:
             for start, end in masker.find_secrets(text):
+                # The length is checked first, to avoid copying a long match.
                 if end - start > len("false") or text[start:end] not in _SWITCHES:
                     yield start, end
 
     def _find_encoded(self, text: str, decodings: int) -> Iterator[_Span]:
-        """Yield each run of base64 whose content holds a secret."""
+        """Yield each run of base64 whose content has a secret in it."""
         if not decodings:
             return
         for run in _BASE64_RUN.finditer(text):
             decoded = decode_base64(run[0])
-            if decoded and any(gap[2] == SECRET for gap in self._search(decoded, decodings - 1)):
+            if decoded and includes_secret(self._search(decoded, decodings - 1)):
                 yield run.span()
 
     def _find_wrapped(self, text: str, decodings: int) -> Iterator[_Span]:
         """Yield the secrets that continue on the next line, as in folded YAML or wrapped base64."""
-        lines = text.split("\n")
-        contents = [line.strip().removesuffix("\\") for line in lines]
-        line_starts = accumulate((len(line) + 1 for line in lines), initial=0)
-        content_starts = [
-            start + len(line) - len(line.lstrip())
-            for start, line in zip(line_starts, lines, strict=False)
-        ]
+        with_spaces = _JoinedLines(text, separator=" ")
+        yield from with_spaces.select_wrapped(self._find_known(with_spaces.text))
 
-        for separator in (" ", ""):
-            joined = separator.join(contents)
-            starts = list(accumulate((len(line + separator) for line in contents), initial=0))
-            spans = list(self._find_known(joined))
-            if not separator:
-                spans += self._find_encoded(joined, decodings)
-            for start, end in spans:
-                first, last = bisect_right(starts, start) - 1, bisect_right(starts, end - 1) - 1
-                if first != last:
-                    yield (
-                        content_starts[first] + start - starts[first],
-                        content_starts[last] + end - starts[last],
-                    )
+        without_spaces = _JoinedLines(text, separator="")
+        yield from without_spaces.select_wrapped(self._find_known(without_spaces.text))
+        yield from without_spaces.select_wrapped(self._find_encoded(without_spaces.text, decodings))
+
+
+class _JoinedLines:
+    """A text on one line, without its indentation and the backslashes that continue a line."""
+
+    def __init__(self, original: str, separator: str) -> None:
+        # Where the content of each line starts, in the joined text and in the original.
+        self._starts: list[int] = []
+        self._original_starts: list[int] = []
+
+        contents = []
+        position = original_position = 0
+        for line in original.split("\n"):
+            content = line.strip().removesuffix("\\")
+            contents.append(content)
+            self._starts.append(position)
+            self._original_starts.append(original_position + len(line) - len(line.lstrip()))
+            position += len(content) + len(separator)
+            original_position += len(line) + 1
+        self.text = separator.join(contents)
+
+    def select_wrapped(self, spans: Iterable[_Span]) -> Iterator[_Span]:
+        """Yield the spans of ``text`` that cover several lines, as spans of the original."""
+        for start, end in spans:
+            first_line = bisect_right(self._starts, start) - 1
+            last_line = bisect_right(self._starts, end - 1) - 1
+            if first_line != last_line:
+                yield self._to_original(start, first_line), self._to_original(end, last_line)
+
+    def _to_original(self, position: int, line: int) -> int:
+        return self._original_starts[line] + position - self._starts[line]
 
 
 def decode_base64(encoded: str) -> str | None:
-    """Return the text that ``encoded`` stands for, or None if it stands for no text."""
+    """Return the decoded text, or None if ``encoded`` is not base64 of UTF-8."""
     try:
         return b64decode(encoded.rstrip("=") + "==").decode()
     except ValueError:

@@ -1,6 +1,6 @@
 """Adds the lines of ``--values`` to a row."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import cache
 from itertools import islice
@@ -11,10 +11,10 @@ from sluiceway.model.changes import Change, ValueLine
 from sluiceway.model.notes import ABOUT_VALUES, Note
 from sluiceway.model.paths import is_within
 from sluiceway.model.rows import Row
-from sluiceway.model.sides import MISSING, FieldSides
+from sluiceway.model.sides import MISSING
 from sluiceway.model.value_lines import HIDDEN, NOT_KNOWN, OPS_WITH_VALUES
 from sluiceway.values.comparing import Comparer
-from sluiceway.values.marking import Marker
+from sluiceway.values.marking import TreeMarker
 from sluiceway.values.nodes import count_secret_references
 from sluiceway.values.redaction import Redactor
 from sluiceway.values.writing import fold_line
@@ -32,43 +32,37 @@ def add_value_lines(
     ``masker`` has the job's known secrets, and is not changed. ``declares_secrets`` is whether the
     stack has secret inputs that ``inputs`` may not show, such as an env file.
     """
-    changes = (*row.changes, *(row.drift or ()))
-    if not changes:
+    if not row.changes_and_drift:
         return replace(row, has_values=True)
 
-    marker = Marker()
+    # All trees are marked first, because a secret in one object must be hidden in the others too.
+    marker = TreeMarker()
     trees = [marker.mark(tree) for tree in inputs]
-    marked_sides = [
-        [marker.mark_sides(sides) for sides in change.sides or ()] for change in changes
-    ]
-    for object_sides in marked_sides:
-        trees += ([sides.before, sides.after] for sides in object_sides)
+    row = row.map_changes(marker.mark_change)
+    for change in row.changes_and_drift:
+        trees += [[sides.before, sides.after] for sides in change.sides or ()]
     redactor = Redactor(masker, marker.secrets)
 
     @cache
-    def has_secret_inputs() -> bool:
-        return declares_secrets or redactor.holds_secret(trees)
+    def stack_has_secrets() -> bool:
+        return declares_secrets or redactor.contains_secret(trees)
 
-    count = len(row.changes)
-    described = []
-    for index, (change, object_sides) in enumerate(zip(changes, marked_sides, strict=True)):
+    def add_lines(change: Change, *, is_drift: bool) -> Change:
         # A string that leaves an object may have moved into the secret that it now refers to.
-        hides_removed = (lambda: True) if _adds_reference(object_sides) else has_secret_inputs
+        hides_removed = (lambda: True) if _adds_secret_reference(change) else stack_has_secrets
         comparer = Comparer(redactor, change.address, hides_removed)
-        lines = _compare_fields(change, object_sides, comparer, is_drift=index >= count)
-        described.append(replace(change, value_lines=_limit(lines)))
+        lines = _compare_fields(change, comparer, is_drift=is_drift)
+        return replace(change, value_lines=_limit(lines))
 
-    return replace(
-        row,
-        has_values=True,
-        changes=tuple(described[:count]),
-        drift=None if row.drift is None else tuple(described[count:]),
-        notes=(*row.notes, *_list_notes(row.tool, described)),
-    )
+    changes = tuple(add_lines(change, is_drift=False) for change in row.changes)
+    drift = row.drift and tuple(add_lines(change, is_drift=True) for change in row.drift)
+    row = replace(row, has_values=True, changes=changes, drift=drift)
+    return row.with_notes(*_list_notes(row))
 
 
-def _adds_reference(object_sides: Sequence[FieldSides]) -> bool:
-    for sides in object_sides:
+def _adds_secret_reference(change: Change) -> bool:
+    for sides in change.sides or ():
+        # The keys at the end of the path count too, as in `valueFrom.secretKeyRef`.
         name = "".join(segment for segment in sides.path[-2:] if isinstance(segment, str))
         before, after = {name: sides.before}, {name: sides.after}
         if count_secret_references(after) > count_secret_references(before):
@@ -76,9 +70,8 @@ def _adds_reference(object_sides: Sequence[FieldSides]) -> bool:
     return False
 
 
-def _compare_fields(
-    change: Change, object_sides: Sequence[FieldSides], comparer: Comparer, *, is_drift: bool
-) -> Iterator[ValueLine]:
+def _compare_fields(change: Change, comparer: Comparer, *, is_drift: bool) -> Iterator[ValueLine]:
+    object_sides = change.sides or ()
     parents = {sides.path[:-1] for sides in object_sides if sides.path}
     computed_keys = set(change.computed_keys) - set(change.replace_keys)
     for sides in object_sides:
@@ -90,11 +83,13 @@ def _compare_fields(
             continue
 
         # If the items of a list have sides of their own, the sides of the list only give its order.
-        is_order = isinstance(sides.after, list) and sides.path in parents
+        only_gives_order = isinstance(sides.after, list) and sides.path in parents
         for line in comparer.compare_sides(sides):
+            if only_gives_order and line.op != "reorder":
+                continue
             # Reports only count the computed attributes.
             is_computed = line.new == NOT_KNOWN and is_within(line.path, computed_keys)
-            if not is_computed and (line.op == "reorder" or not is_order):
+            if not is_computed:
                 yield line
 
 
@@ -105,11 +100,17 @@ def _limit(lines: Iterator[ValueLine]) -> tuple[ValueLine, ...]:
     return shown
 
 
-def _list_notes(tool: str, changes: Sequence[Change]) -> Iterator[Note]:
-    with_values = [change for change in changes if change.op in OPS_WITH_VALUES]
-    if with_values and all(change.sides is None for change in changes):
-        yield Note(f"This row has no values: the adapter for {tool} gives none.", ABOUT_VALUES)
-
-    lines = (line for change in changes for line in change.value_lines)
-    if any(HIDDEN in text for line in lines for text in (line.old or "", *line.block)):
+def _list_notes(row: Row) -> Iterator[Note]:
+    changes = row.changes_and_drift
+    expects_values = any(change.op in OPS_WITH_VALUES for change in changes)
+    if expects_values and all(change.sides is None for change in changes):
+        yield Note(f"This row has no values: the adapter for {row.tool} gives none.", ABOUT_VALUES)
+    if any(map(_has_hidden_value, changes)):
         yield _HIDDEN_NOTE
+
+
+def _has_hidden_value(change: Change) -> bool:
+    texts: list[str] = []
+    for line in change.value_lines:
+        texts += [line.old or "", *line.block]
+    return any(HIDDEN in text for text in texts)

@@ -17,7 +17,7 @@ from sluiceway.values.redaction import Redactor
 from sluiceway.values.writing import MAX_LINE_LENGTH, cut, cut_pair, fold_line
 
 MAX_LINES_PER_SIDE = 150
-"""Of one run of changed lines, so that a text that is rewritten still shows both sides."""
+"""The limit within one hunk, so that a text that is rewritten still shows both sides."""
 MAX_DIFF_LINES = 400
 
 _CONTEXT_LINES = 2
@@ -81,9 +81,8 @@ def _match_lines(old: list[str], new: list[str]) -> Iterator[tuple[int, int]]:
     old_start = new_start = 0
     for old_end, new_end in (*_find_anchors(old, new), (len(old), len(new))):
         if old_end > old_start and new_end > new_start:
-            for old_index, new_index in _match_stretch(
-                old[old_start:old_end], new[new_start:new_end]
-            ):
+            matches = _match_stretch(old[old_start:old_end], new[new_start:new_end])
+            for old_index, new_index in matches:
                 yield old_start + old_index, new_start + new_index
         if old_end < len(old):
             yield old_end, new_end
@@ -100,7 +99,7 @@ def _find_anchors(old: list[str], new: list[str]) -> list[tuple[int, int]]:
         if old_counts[line] == 1 and line in new_indexes
     ]
 
-    # For each length, the pair with which a sequence of that length can end earliest.
+    # This is patience sorting. `ends[n]` is the earliest end of a sequence of n + 1 pairs.
     ends: list[tuple[int, int]] = []
     predecessors = {}
     for pair in pairs:
@@ -116,20 +115,26 @@ def _find_anchors(old: list[str], new: list[str]) -> list[tuple[int, int]]:
 
 
 def _match_stretch(old: list[str], new: list[str]) -> Iterator[tuple[int, int]]:
-    start = common_prefix_length(old, new)
-    end = common_prefix_length(old[start:][::-1], new[start:][::-1])
-    old_middle, new_middle = old[start : len(old) - end], new[start : len(new) - end]
+    """Match the lines between two anchors. If there are many, only those in the same place do."""
+    prefix = common_prefix_length(old, new)
+    suffix = common_prefix_length(old[prefix:][::-1], new[prefix:][::-1])
+    old_middle, new_middle = old[prefix : len(old) - suffix], new[prefix : len(new) - suffix]
 
-    yield from ((index, index) for index in range(start))
+    for index in range(prefix):
+        yield index, index
+
     if len(old_middle) * len(new_middle) <= _MAX_COMPARISONS:
         matcher = SequenceMatcher(None, old_middle, new_middle, autojunk=False)
-        for old_index, new_index, size in matcher.get_matching_blocks():
-            yield from ((start + old_index + n, start + new_index + n) for n in range(size))
+        for old_start, new_start, size in matcher.get_matching_blocks():
+            for offset in range(size):
+                yield prefix + old_start + offset, prefix + new_start + offset
     elif len(old_middle) == len(new_middle):
-        yield from (
-            (index, index) for index in range(start, len(old) - end) if old[index] == new[index]
-        )
-    yield from ((len(old) - distance, len(new) - distance) for distance in range(end, 0, -1))
+        for index in range(prefix, len(old) - suffix):
+            if old[index] == new[index]:
+                yield index, index
+
+    for distance in range(suffix, 0, -1):
+        yield len(old) - distance, len(new) - distance
 
 
 def _hide_lines_without_successor(old: Sequence[str], new: Sequence[str]) -> list[str]:
@@ -192,6 +197,8 @@ def _join_placeholders(lines: list[str]) -> list[str]:
         count = len(list(run))
         if line == HIDDEN and count > 1:
             joined.append(f"{HIDDEN}, {count} lines")
+        elif line.strip() == SECRET:
+            joined.append(line)
         else:
-            joined += [line] * (1 if line.strip() == SECRET else count)
+            joined += [line] * count
     return joined

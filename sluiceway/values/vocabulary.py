@@ -1,4 +1,4 @@
-"""Recognises the strings that their key and their form prove to be no secret.
+"""Recognises strings that can't be secrets, such as ``verbs: [get]`` or ``10.0.0.0/8``.
 
 A removed string is hidden in a stack that has secrets. Without these exceptions, nobody could see
 which permission, network or limit a deploy takes away.
@@ -11,15 +11,24 @@ from typing import Any
 from sluiceway.values.nodes import Bare, Document
 
 _ADDRESS = re.compile(r"(?:\d{1,3}\.){3}\d{1,3}/\d\d?|::/0|arn:aws[\w:/*.-]{1,200}|\*")
-_FORMS = {
-    "apiGroups resources": r"[a-z0-9./*-]{1,63}",
-    "verbs": "get|list|watch|create|update|patch|delete|deletecollection|bind|escalate|impersonate",
-    "cpu memory storage ephemeral-storage": r"[\d.]{1,6}(?:m|[kKMGT]i?)?",
-    "protocol": "(?i:tcp|udp|sctp|icmp|https?)|-1",
-    "Effect": "Allow|Deny",
-    "Action NotAction": r"[a-z0-9-]{1,40}:[A-Za-z*]{1,80}",
+_RESOURCE = re.compile(r"[a-z0-9./*-]{1,63}")
+_QUANTITY = re.compile(r"[\d.]{1,6}(?:m|[kKMGT]i?)?")
+_IAM_ACTION = re.compile(r"[a-z0-9-]{1,40}:[A-Za-z*]{1,80}")
+_FORMS_BY_KEY = {
+    "apiGroups": _RESOURCE,
+    "resources": _RESOURCE,
+    "verbs": re.compile(
+        "get|list|watch|create|update|patch|delete|deletecollection|bind|escalate|impersonate"
+    ),
+    "cpu": _QUANTITY,
+    "memory": _QUANTITY,
+    "storage": _QUANTITY,
+    "ephemeral-storage": _QUANTITY,
+    "protocol": re.compile("(?i:tcp|udp|sctp|icmp|https?)|-1"),
+    "Effect": re.compile("Allow|Deny"),
+    "Action": _IAM_ACTION,
+    "NotAction": _IAM_ACTION,
 }
-_FORMS_BY_KEY = {key: re.compile(form) for keys, form in _FORMS.items() for key in keys.split()}
 
 
 def reveal_vocabulary(node: Any, key: str) -> Any:

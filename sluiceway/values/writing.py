@@ -1,4 +1,4 @@
-"""Writes a node on one line, or as compact YAML. What is too long is folded or cut with a word."""
+"""Writes a node on one line, or as compact YAML. If it leaves something out, it says how much."""
 
 import json
 import re
@@ -26,8 +26,12 @@ _INDENT = "  "
 _LONG_NUMBER = re.compile(r"\d{6,}")
 """A secret of digits becomes a number when a template writes it into YAML without quotes."""
 _MISLEADING = re.compile(r"""^[\s"'(]|^::|\s$| → """)
+"""Without quotes, this is invisible or looks like a placeholder, a workflow command or an arrow."""
 _YAML_SYNTAX = re.compile(r"^[*&!|>%@`#\[{]|^[-?](?: |$)|: | #|:$")
 _FLOW_SYNTAX = re.compile(r"[,\[\]{}]")
+
+_Entry = tuple[str | None, Any]
+"""A key of a map with its value, or None with an item of a list."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,33 +48,37 @@ class Writer:
             return self._write_flow(node, max_length)
         if isinstance(node, Document) or self._is_shown_text(node):
             return None
-        return self._write_scalar(node, MAX_VALUE_LENGTH)
+        return self.write_scalar(node)
+
+    def write_scalar(
+        self, node: Any, max_length: int = MAX_VALUE_LENGTH, *syntax: re.Pattern[str]
+    ) -> str:
+        """Write a scalar. A string that matches one of ``syntax`` gets quotes."""
+        if self.redactor.is_secret(node):
+            return SECRET
+        if isinstance(node, Withheld):
+            return node.label
+        if isinstance(node, Bare):
+            if self.hides_strings and _LONG_NUMBER.fullmatch(node.text):
+                return HIDDEN
+            return cut(node.text, max_length)
+        if self.hides_strings and node:
+            return HIDDEN
+        return quote_if_needed(cut(self.redactor.redact(node), max_length), *syntax)
 
     def write_block(self, node: Any, max_lines: int = MAX_BLOCK_LINES) -> list[str]:
         """Write any node in about ``max_lines``. The largest parts are folded first."""
         node = self.resolve(node)
         if isinstance(node, Document):
             # Only the text has the comments, but only the tree has all secrets marked.
-            is_plain = not self.hides_strings and not self.redactor.holds_secret(node)
+            is_plain = not self.hides_strings and not self.redactor.contains_secret(node)
             keeps_text = node.language == "YAML" and is_plain
             return self.write_block(node.text if keeps_text else node.tree, max_lines)
         if self._is_shown_text(node):
             return self._write_text(node, max_lines)
         if not isinstance(node, dict | list) or not node:
             return [self.write_line(node, MAX_LINE_LENGTH) or ""]
-
-        entries = _list_entries(node)
-        lines = []
-        shown = entries[:max_lines]
-        sizes = [_count_lines(child) for _, child in shown]
-        share = _find_share(sizes, max_lines)
-        for (key, child), size in zip(shown, sizes, strict=True):
-            is_schema = key is not None and key.lower().endswith("schema")
-            is_folded = size > _MAX_SCHEMA_LINES if is_schema else size > share and share <= 1
-            lines += self._write_entry(key, child, share, folded_lines=size if is_folded else 0)
-        if len(entries) > len(shown):
-            lines.append(fold_line(len(entries) - len(shown), "more item"))
-        return lines
+        return self._write_entries(_list_entries(node), max_lines)
 
     def resolve(self, node: Any) -> Any:
         """Return the text of a document that can't be shown as a tree, and any other node as is."""
@@ -78,14 +86,27 @@ class Writer:
             return node.text
         return node
 
+    def _write_entries(self, entries: list[_Entry], max_lines: int) -> list[str]:
+        shown = entries[:max_lines]
+        sizes = [_count_lines(child) for _, child in shown]
+        lines_per_entry = _divide_lines(sizes, max_lines)
+
+        lines = []
+        for (key, child), size in zip(shown, sizes, strict=True):
+            folded_lines = size if _should_fold(key, size, lines_per_entry) else 0
+            lines += self._write_entry(key, child, lines_per_entry, folded_lines)
+        if len(entries) > len(shown):
+            lines.append(fold_line(len(entries) - len(shown), "more item"))
+        return lines
+
     def _write_entry(
         self, key: str | None, node: Any, max_lines: int, folded_lines: int
     ) -> list[str]:
-        """Write one key of a map or, without a key, one item of a list."""
+        """Write one entry. With ``folded_lines``, a long entry only says that it has that many."""
         node = self.resolve(node)
         label = "-" if key is None else f"{self._write_key(key)}:"
         if not isinstance(node, dict | list | Document) and not self._is_shown_text(node):
-            return [f"{label} {self._write_scalar(node, MAX_LINE_LENGTH, _YAML_SYNTAX)}"]
+            return [f"{label} {self.write_scalar(node, MAX_LINE_LENGTH, _YAML_SYNTAX)}"]
         if isinstance(node, dict | list) and (flow := self._write_flow(node, _MAX_FLOW_LENGTH)):
             return [f"{label} {flow}"]
         if folded_lines:
@@ -105,7 +126,7 @@ class Writer:
         if isinstance(node, Document) or self._is_shown_text(node):
             return None
         if not isinstance(node, dict | list):
-            scalar = self._write_scalar(node, MAX_LINE_LENGTH, _YAML_SYNTAX, _FLOW_SYNTAX)
+            scalar = self.write_scalar(node, MAX_LINE_LENGTH, _YAML_SYNTAX, _FLOW_SYNTAX)
             return scalar if len(scalar) <= max_length else None
 
         parts = []
@@ -132,19 +153,6 @@ class Writer:
         name = cut(self.redactor.redact_name(key), MAX_LINE_LENGTH)
         return _quote(name) if not name or _MISLEADING.search(name) or ": " in name else name
 
-    def _write_scalar(self, node: Any, max_length: int, *syntax: re.Pattern[str]) -> str:
-        if self.redactor.is_secret(node):
-            return SECRET
-        if isinstance(node, Withheld):
-            return node.label
-        if isinstance(node, Bare):
-            if self.hides_strings and _LONG_NUMBER.fullmatch(node.text):
-                return HIDDEN
-            return cut(node.text, max_length)
-        if self.hides_strings and node:
-            return HIDDEN
-        return quote_if_needed(cut(self.redactor.redact(node), max_length), *syntax)
-
     def _is_shown_text(self, node: Any) -> bool:
         """Check for a string of several lines that is not hidden as a whole."""
         return is_multiline(node) and not self.hides_strings and not self.redactor.is_secret(node)
@@ -156,8 +164,9 @@ def is_multiline(node: Any) -> bool:
 
 def quote_if_needed(text: str, *syntax: re.Pattern[str]) -> str:
     """Quote a string that could be taken for something else, or that matches one of ``syntax``."""
-    visible = text.removeprefix(SECRET).removeprefix(DIGEST) or "x"
-    is_unclear = is_literal(text) or _MISLEADING.search(visible) or not text.isprintable()
+    # Our own placeholders may start with a parenthesis.
+    user_text = text.removeprefix(SECRET).removeprefix(DIGEST)
+    is_unclear = is_literal(text) or _MISLEADING.search(user_text) or not text.isprintable()
     return _quote(text) if is_unclear or any(pattern.search(text) for pattern in syntax) else text
 
 
@@ -198,7 +207,7 @@ def _quote(text: str) -> str:
     return json.dumps(text, ensure_ascii=False)
 
 
-def _list_entries(node: dict[str, Any] | list[Any]) -> list[tuple[str | None, Any]]:
+def _list_entries(node: dict[str, Any] | list[Any]) -> list[_Entry]:
     """Return the keys and children to write. A provider fills a set's items with empty fields."""
     if isinstance(node, dict):
         return list(node.items())
@@ -218,11 +227,19 @@ def _count_lines(node: Any) -> int:
     if isinstance(node, Document):
         return _count_lines(node.tree)
     if isinstance(node, dict | list):
-        return 1 + sum(map(_count_lines, node.values() if isinstance(node, dict) else node))
+        children = node.values() if isinstance(node, dict) else node
+        return 1 + sum(map(_count_lines, children))
     return 1 + node.count("\n") if isinstance(node, str) else 1
 
 
-def _find_share(sizes: list[int], max_lines: int) -> int:
+def _should_fold(key: str | None, size: int, available_lines: int) -> bool:
+    """Fold a long schema, as in a CRD, and an entry that has no room for more than its key."""
+    if key is not None and key.lower().endswith("schema"):
+        return size > _MAX_SCHEMA_LINES
+    return available_lines <= 1 and size > available_lines
+
+
+def _divide_lines(sizes: list[int], max_lines: int) -> int:
     """Return the most lines that one entry may take. Those that need fewer leave them to others."""
     room = max_lines
     for index, size in enumerate(sorted(sizes)):
