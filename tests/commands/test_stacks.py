@@ -38,7 +38,7 @@ def test_all_ignored(program: Program) -> None:
 
 
 def test_expansion_is_listed_without_secrets(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(type(program.adapter), "check_settings", lambda *_arguments: [], raising=False)
+    monkeypatch.setattr(program.adapter, "check_settings", lambda *_arguments: [], raising=False)
     monkeypatch.setenv("TAG", "hunter2")
     settings = '{count: "${count}", tag: {env: TAG}, db.password: hunter2, urls: {value: ["https://a:hunter2@b"]}}'
     targets = "targets: {prod: {vars: {count: 3}, hold: freeze}}\n"
