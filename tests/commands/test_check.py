@@ -159,7 +159,7 @@ def test_default_branch_comes_from_the_event_first(program: Program, monkeypatch
 def test_destroy_that_a_living_stack_depends_on_fails_only_check(
     program: Program, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(type(program.adapter), "preview_destroy", print, raising=False)
+    monkeypatch.setattr(program.adapter, "preview_destroy", print, raising=False)
     program.declare("db", more=", destroy: true", extra="  - {path: web, tool: fake, dependsOn: [db]}\n")
     ended = program("check")
     assert (ended.code, program("stacks").code) == (2, 0)
@@ -167,10 +167,10 @@ def test_destroy_that_a_living_stack_depends_on_fails_only_check(
 
 
 def test_stacks_with_one_store_get_a_warning(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:
-    def store(_adapter, _stack, _root, environment):
+    def store(_stack, _root, environment):
         return environment.get("STORE", "shared")
 
-    monkeypatch.setattr(type(program.adapter), "store", store, raising=False)
+    monkeypatch.setattr(program.adapter, "store", store, raising=False)
     (program.root / "own.env").write_text("STORE=own\n")
     program.declare("own", "db", "web", more=", envFile: own.env")
     ended = program("check")
