@@ -16,7 +16,7 @@ from sluiceway.adapters.pulumi import commands as pulumi
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command
 from sluiceway.recordings import Invocation, PathPlaceholders
-from sluiceway.recordings.legacy_commands import answer_missing, may_be_missing, older_forms, upgrade_stdout
+from sluiceway.recordings.legacy_commands import may_be_missing, older_forms, upgrade_stdout
 from tests.fakes import FakeRunner
 
 ROOT, PRIVATE = Path("/repo"), Path("/private")
@@ -101,12 +101,6 @@ def test_an_older_recording_may_lack_a_command_that_was_added_later(command):
 )
 def test_every_other_command_needs_an_answer(command):
     assert not may_be_missing(command, invocation(command))
-
-
-def test_a_missing_decryption_does_not_pass_for_an_empty_file():
-    sops = Command(("sops", "decrypt", "./values.yaml"), ROOT)
-    assert may_be_missing(sops, invocation(sops))
-    assert answer_missing(invocation(sops)).exit_code is None
 
 
 def test_kubectl_did_not_read_the_seal_key():

@@ -75,6 +75,9 @@ def _run_sops(runner: Runner, path: Path, root: Path, ciphertext: str) -> bytes:
     outcome = runner.run(command)
     if not succeeded(outcome):
         raise StepFailed(_failure_reason(outcome, name))
+    if outcome.replayed and not outcome.stdout:
+        # The recording is from a release that refused encrypted files.
+        raise StepFailed(sops.encrypted_file_reason(name))
     return outcome.stdout
 
 
@@ -84,7 +87,7 @@ def _failure_reason(outcome: Outcome, name: str) -> Reason:
             "preparation-failed",
             f"{name} {sops.ENCRYPTED}, and sops can't be started",
             "Install sops 3.9 or later and put it on PATH.",
-            names={"file": name},
+            names={"file": name, "tool": "sops"},
         )
     if reason := abnormal_end_reason(outcome, "sops decrypt", "sops"):
         return reason

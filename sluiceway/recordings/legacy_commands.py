@@ -14,7 +14,7 @@ from dataclasses import replace
 from fnmatch import fnmatchcase
 
 from sluiceway.processes import Command
-from sluiceway.recordings.format import Invocation, RecordedCommand
+from sluiceway.recordings.format import Invocation
 
 _ADDED_COMMANDS = (
     "git * ls-files *",
@@ -87,7 +87,7 @@ def older_forms(command: Command, invocation: Invocation) -> Iterator[Invocation
 
 
 def may_be_missing(command: Command, invocation: Invocation) -> bool:
-    """Check whether an older recording may lack the command."""
+    """Check whether an older recording may lack the command. Its replay then prints nothing."""
     if len(command.newer) >= len(command.argv):
         return True
 
@@ -101,15 +101,6 @@ def may_be_missing(command: Command, invocation: Invocation) -> bool:
         or _lists_objects_of_chart(invocation)
         or _decrypts_pulumi_secrets(invocation)
     )
-
-
-def answer_missing(invocation: Invocation) -> RecordedCommand:
-    """Return the answer to a command that an older recording lacks.
-
-    It succeeds and prints nothing. Only sops can't be started, so that a stack with an encrypted
-    file fails, as it did in the releases that refused such files.
-    """
-    return RecordedCommand(invocation, exit_code=None if invocation.argv[0] == "sops" else 0)
 
 
 def may_be_unused(invocation: Invocation) -> bool:

@@ -106,7 +106,7 @@ class Replay:
                 return self.step.commands[number - 1]
 
         if legacy_commands.may_be_missing(command, invocation):
-            return legacy_commands.answer_missing(invocation)
+            return RecordedCommand(invocation, exit_code=0)
 
         from sluiceway.recordings import missing  # noqa: PLC0415 - rarely needed
 
