@@ -21,7 +21,7 @@ def abnormal_end_reason(outcome: Outcome, action: str, tool: str) -> Reason | No
         return tool_missing_reason(tool, outcome.stderr)
     if outcome.ended == "interrupted":
         message = f"{action} was ended because Sluiceway was asked to end"
-        return Reason("tool-error", message, "Run it again.", outcome.exit_code)
+        return Reason("tool-error", message, "Try again.", outcome.exit_code)
     return None
 
 

@@ -131,7 +131,7 @@ def failed(outcome: Outcome, doing: str) -> Reason:
         case "not-started":
             return Reason("tool-missing", "filesync can't be started", "Install it: it comes with filesync-adapter.")
         case "interrupted":
-            return Reason("tool-error", f"{doing} was ended because Sluiceway was asked to end", "Run it again.")
+            return Reason("tool-error", f"{doing} was ended because Sluiceway was asked to end", "Try again.")
     what = f"{doing} exited with code {outcome.exit_code}"
     return Reason("tool-error", what, "Its own words are in the job log.", exit_code=outcome.exit_code)
 

@@ -62,7 +62,7 @@ def test_a_cancelled_deploy_says_to_tick_again_and_gets_its_box_from_any_run(
     ada.tick(1, "**`web`**")
     outcome = world.after_edit()
     text = world.row("db").text()
-    assert ("The run was cancelled" in text, "asked to end. Tick it again." in text) == (True, True)
+    assert ("The run was cancelled" in text, "asked to end. Try again." in text) == (True, True)
     assert (outcome.code, "un it again" in text + outcome.log + outcome.out) == (1, False)
     assert (world.row("web").ticked, world.records("web")) == (True, [])
 

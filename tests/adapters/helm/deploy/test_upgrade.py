@@ -363,4 +363,4 @@ def test_upgrade_that_never_started_reports_nothing_deployed(tmp_path: Path, end
 def test_conflict_advises_repair_drift(tmp_path: Path) -> None:
     result = failed(at(tmp_path, ended=exited(TEXTS["conflict.one-4.3.0"])))
     assert dict(result.reason.names) == {"manager": "kubectl-patch", "field": "data.k", "object": "ConfigMap settings"}
-    assert "a deploy with --repair-drift, which takes it back" in result.reason.next_step
+    assert "offers a repair, which takes it back" in result.reason.next_step
