@@ -47,7 +47,6 @@ markdown_extensions:
 
 exclude_docs: |
   /*.py
-  /*.yaml
 
 not_in_nav: |
   /examples/**

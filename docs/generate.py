@@ -10,7 +10,6 @@ It fills the space between ``<!-- generated: WHAT -->`` and ``<!-- /generated --
 - ``api MODULE``: a module's public names
 - ``screen RECORDING COMMAND STACK [--values]``: what the command prints on that recording
 - ``picture NAME FOLDER``: a link to a picture, which is drawn into ``docs/screens/``
-- ``problems``: what ``check`` says of ``problems.yaml``
 - ``file PATH``, ``versions``: a file of the repo, and the versions in ``scenarios/versions.yaml``
 - ``messages KIND``: a section of ``tests/messages/catalog.md``
 
@@ -31,17 +30,15 @@ from functools import cache
 from importlib import import_module
 from itertools import chain, pairwise
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from types import ModuleType
 from typing import Any, Literal, get_args, get_origin
 
 from typer.models import ArgumentInfo
 
 from sluiceway.cli import app
-from sluiceway.commands import check, preview
+from sluiceway.commands import preview
 from sluiceway.commands.arguments import Arguments
 from sluiceway.commands.context import missing_answer_reason
-from sluiceway.commands.output import Output
 from sluiceway.config.schema import json_schema
 from sluiceway.reports.lines import Line
 from sluiceway.reports.result_file import result_schema
@@ -55,7 +52,7 @@ from pictures import PICTURES, Lines, drawn  # noqa: E402 - a module beside this
 from tests.messages.catalog import format_problems, format_reasons, format_refusals  # noqa: E402 - the same
 from tests.recorded import VERSIONS, minor_of, recorded  # noqa: E402 - the same
 
-SHARED_BY = 6
+SHARED_BY = 3
 """An option that so many commands have is described once."""
 
 _PART = re.compile(r"(<!-- generated: ([^>]+?) -->\n).*?(<!-- /generated -->)", re.DOTALL)
@@ -79,7 +76,6 @@ def _made(words: list[str]) -> str:
         "shared": shared,
         "command": command,
         "screen": screen,
-        "problems": problems,
         "fields": fields,
         "picture": picture,
         "api": api,
@@ -155,7 +151,7 @@ def _form(field: dict[str, Any]) -> str:
 
 
 def shared() -> str:
-    """Return a table of the options that most commands have."""
+    """Return a table of the options that several commands have."""
     return _table(("option", "meaning"), [(option.shown, option.help) for option in _shared()])
 
 
@@ -168,17 +164,8 @@ def command(name: str) -> str:
         f"`sluiceway {name}{' [OPTIONS]' if own or _taken(name) else ''}{arguments}`",
         " ".join(text.split()),
         _table(("option", "meaning"), [(option.shown, option.help) for option in own]).strip() if own else "",
-        _sharing(name),
     ]
     return "\n\n".join(part for part in parts if part) + "\n"
-
-
-def _sharing(name: str) -> str:
-    taken = [f"`{option.flags[0]}`" for option in _taken(name)]
-    missing = [f"`{option.flags[0]}`" for option in _shared() if option not in _taken(name)]
-    if len(taken) <= len(missing):
-        return f"Shared options: {', '.join(taken)}." if taken else ""
-    return f"Shared options: all but {', '.join(missing)}." if missing else "Shared options: all."
 
 
 def screen(recording: str, act: str, stack: str, *flags: str) -> str:
@@ -254,15 +241,6 @@ def _printed(recording: str, act: str, stack: str, *, values: bool = False) -> l
     if not text or missing_answer_reason().what in text or "Sluiceway itself failed" in text:
         raise LookupError(f"{recording} does not answer sluiceway {act} {stack}: record it again")
     return lines.kept
-
-
-def problems() -> str:
-    """Return what ``sluiceway check`` says of the file with problems that stands beside this one."""
-    text, stdout = (ROOT / "docs" / "problems.yaml").read_text(encoding="utf-8"), io.StringIO()
-    with TemporaryDirectory() as directory:
-        (Path(directory) / "sluiceway.yaml").write_text(text, encoding="utf-8")
-        check.run(Arguments(root=Path(directory)), Output(stdout))
-    return f"```yaml\n{text}```\n\n```console\n$ sluiceway check\n{stdout.getvalue()}```\n"
 
 
 def _table(head: tuple[str, ...], rows: Sequence[tuple[str, ...]]) -> str:

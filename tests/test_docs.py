@@ -129,7 +129,7 @@ def test_every_command_has_its_part() -> None:
 
 
 def test_every_mapping_of_the_file_has_its_table() -> None:
-    text = (DOCS / "configuration.md").read_text(encoding="utf-8")
+    text = "".join((DOCS / page).read_text(encoding="utf-8") for page in ("configuration.md", "rules.md"))
     # A variant that accepts variables has the same keys. The three small mappings are explained in prose.
     names = {name.removesuffix("WithVariables") for name in json_schema()["$defs"]}
     models = {"FileKeys", *names} - {"StackDrift", "SettingKeys", "UnitOptions"}
@@ -226,11 +226,7 @@ def test_an_unknown_command_or_flag_is_not_found() -> None:
 def configurations() -> Iterator[tuple[str, Any]]:
     """Give each ``sluiceway.yaml`` that the docs show, whole or in part, with the file it stands in."""
     for path in FILES:
-        # What is generated is wrong on purpose, and the text below it says how.
-        text = re.sub(
-            r"<!-- generated: problems -->.*?<!-- /generated -->", "", path.read_text("utf-8"), flags=re.DOTALL
-        )
-        for language, block in _FENCED.findall(text):
+        for language, block in _FENCED.findall(path.read_text(encoding="utf-8")):
             if language == "yaml" and re.match("(stacks|ignore|drift|scan|dashboard):", block):
                 yield named(path), yaml.safe_load(block)
 
