@@ -6,16 +6,21 @@ digest, because it may be long or secret.
 """
 
 import hashlib
+import os
+import stat
+import sys
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any, Final, NamedTuple
 
+import sluiceway
 from sluiceway.adapters.base import Preview
 from sluiceway.job_log.masking import Masker, MaybeSecret
 from sluiceway.model.paths import Path
 from sluiceway.model.sides import MISSING, UNKNOWN, Sensitive
 from sluiceway.processes import Command, Outcome, Runner, Running
+from sluiceway.processes.protocol import replace_private_copies
 
 # The fields of ``Command`` that decide how it runs, and that a recording omits.
 _COMMAND_FLAGS: Final = ("shown", "writes", "tried", "patient", "sieve", "watch", "seconds")
@@ -23,6 +28,7 @@ _COMMAND_NUMBERS: Final = ("tried_above", "crash_code")
 _COMMAND_STRINGS: Final = ("without", "answers", "chatter", "cut", "cut_all")
 
 _DIGEST_LENGTH: Final = 6
+_PACKAGE_DIRECTORY: Final = sluiceway.__path__[0]
 
 
 class _Leaf(NamedTuple):
@@ -32,10 +38,15 @@ class _Leaf(NamedTuple):
 
 
 class Internals(Masker):
-    """A masker that remembers what it is told. It also takes the step's commands and previews."""
+    """A masker that remembers what it is told. It also takes the step's commands and previews.
 
-    def __init__(self) -> None:
+    With ``hide_paths``, which replaces the replay's temporary paths in a string, the summary of a
+    command also covers its ``tuning`` and the files in its private copies.
+    """
+
+    def __init__(self, hide_paths: Callable[[str], str] | None = None) -> None:
         super().__init__()
+        self._hide_paths = hide_paths
         self._strings_by_role: dict[str, set[str]] = defaultdict(set)
         self._commands: set[str] = set()
 
@@ -52,7 +63,11 @@ class Internals(Masker):
         self._strings_by_role["exemptNames"].update(names)
 
     def add_command(self, command: Command) -> None:
-        self._commands.add(" ".join([*command.argv[:2], *_describe_settings(command)]))
+        words = [*command.argv[:2], *_describe_settings(command)]
+        if self._hide_paths:
+            words[0] = self._hide_paths(words[0])
+            words += _describe_environment(command, self._hide_paths)
+        self._commands.add(" ".join(words))
 
     def add_preview(self, preview: Preview) -> None:
         stack_id = preview.diff.stack_id
@@ -106,6 +121,34 @@ def _describe_settings(command: Command) -> Iterator[str]:
             yield f"{name}={_summarise(strings)}"
     if command.stdin:
         yield f"stdin={_summarise([command.stdin.hex()])}"
+
+
+def _describe_environment(command: Command, hide_paths: Callable[[str], str]) -> Iterator[str]:
+    def make_portable(text: str) -> str:
+        text = hide_paths(replace_private_copies(text, command.originals))
+        text = text.replace(sys.executable, "<python>").replace(_PACKAGE_DIRECTORY, "<package>")
+        # A script quotes a path only on a machine on which it has a special character.
+        return text.replace("'", "")
+
+    variables = [f"{name}={value}" for name, value in command.tuning.items() if name != "TMPDIR"]
+    files = [file for copy in command.originals for file in _describe_files(copy)]
+    for name, strings in (("tuning", variables), ("files", files)):
+        if strings:
+            yield f"{name}={_summarise(map(make_portable, strings))}"
+
+
+def _describe_files(path: str) -> Iterator[str]:
+    """Yield each directory's path, and each file's path with its content and executable bit."""
+    if os.path.isdir(path):  # noqa: PTH112 - strings are faster than Path
+        yield path
+        with os.scandir(path) as entries:
+            for entry in entries:
+                if not entry.is_symlink():
+                    yield from _describe_files(entry.path)
+    elif os.path.isfile(path):  # noqa: PTH113
+        with open(path, "rb") as file:  # noqa: PTH123
+            is_executable = bool(os.fstat(file.fileno()).st_mode & stat.S_IXUSR)
+            yield f"{path} {is_executable} {file.read().decode(errors='replace')}"
 
 
 def _list_leaves(node: Any, path: Path, *, is_marked: bool = False) -> Iterator[_Leaf]:

@@ -175,7 +175,7 @@ class _Replayer:
         run.player.wants_values = self.scenario.values and not self.old_format
         run.player.old_format = self.old_format
         if self.scenario.show_internals and not self.old_format:
-            run.collect_internals()
+            run.collect_internals(with_environment=self.scenario.show_environment)
         try:
             run.play(discovered)
         except Exception as error:
@@ -281,8 +281,9 @@ class _StepRun:
             on_output=self._collect_output,
         )
 
-    def collect_internals(self) -> None:
-        self.internals = self.player.masker = Internals()
+    def collect_internals(self, *, with_environment: bool) -> None:
+        hide_paths = self._replace_temporary_paths if with_environment else None
+        self.internals = self.player.masker = Internals(hide_paths)
         self.player.on_preview = self.internals.add_preview
 
     def play(self, discovered: Discovered | None) -> None:

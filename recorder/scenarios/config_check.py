@@ -31,8 +31,19 @@ def check_config(root: Path, environment: Mapping[str, str]) -> dict[str, Any]:
             *_describe_problems(errors, "error", root),
             *_describe_problems(warnings, "warning", root),
         ],
-        "stacks": stacks_document(discovered.stacks)["stacks"],
+        "stacks": _describe_stacks(discovered),
     }
+
+
+def _describe_stacks(discovered: Discovered) -> list[dict[str, Any]]:
+    """Return the output of ``sluiceway stacks``, with more about implied dependencies."""
+    documents: list[dict[str, Any]] = stacks_document(discovered.stacks)["stacks"]
+    for stack, document in zip(discovered.stacks, documents, strict=True):
+        if stack.implied_source_ids:
+            document["readsOutputsOf"] = list(stack.implied_source_ids)
+        if stack.id in discovered.open_dependency_ids:
+            document["hasOpenDependencies"] = True
+    return documents
 
 
 def _describe_problems(problems: Sequence[Problem], level: str, root: Path) -> list[dict[str, Any]]:

@@ -39,6 +39,7 @@ _KEYS: Final = (
     "showValues",
     "showInputs",
     "showInternals",
+    "showEnvironment",
     "values",
     "stacks",
     "steps",
@@ -74,6 +75,8 @@ class Scenario:
     """Whether snapshots include the private files that commands name. Recordings never do."""
     show_internals: bool = field(default=False, kw_only=True)
     """Whether snapshots summarise the masked values, and how each command is run."""
+    show_environment: bool = field(default=False, kw_only=True)
+    """Whether that summary covers each command's unrecorded variables and private copies too."""
     values: bool = field(default=False, kw_only=True)
     """Whether snapshots have the values of ``--values``, and all that ``showValues`` could show."""
     git: bool = field(default=False, kw_only=True)
@@ -96,6 +99,7 @@ class Scenario:
         if not any(isinstance(step, ActionStep) and step.recorded for step in steps):
             fields["steps"].fail("no step is recorded")
 
+        show_environment = parse_flag(fields, "showEnvironment")
         return cls(
             file=file.absolute(),
             description=" ".join(fields["description"].text().split()),
@@ -108,7 +112,8 @@ class Scenario:
             pods="pods" in fields and fields["pods"].one_of(("ready", "pending")) == "ready",
             show_values=fields["showValues"].strings() if "showValues" in fields else None,
             show_inputs=parse_flag(fields, "showInputs"),
-            show_internals=parse_flag(fields, "showInternals"),
+            show_internals=parse_flag(fields, "showInternals") or show_environment,
+            show_environment=show_environment,
             values=parse_flag(fields, "values"),
             git=parse_flag(fields, "git"),
             document=document,
