@@ -13,6 +13,7 @@ from sluiceway.adapters.opentofu.code.variables import Flag, parse_cli_args
 from sluiceway.adapters.opentofu.commands import ALLOWED_CLI_ARGS, describe_allowed_flags
 from sluiceway.adapters.opentofu.terragrunt.files import UnitFiles
 from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 
 _HOOK_TYPES = ("before_hook", "after_hook", "error_hook")
 _HOOK_EVENTS = frozenset({"terragrunt-read-config", "init-from-module", "init", "plan", "apply"})
@@ -123,7 +124,8 @@ class Rendered:
         if destroys and self.tree.get("prevent_destroy") is True:
             what = "The unit has prevent_destroy = true"
             next_step = "Remove it from the unit, or remove `destroy` from sluiceway.yaml."
-            raise StepFailed(Reason("preparation-failed", what, next_step, detail="protected"))
+            reason = Reason("preparation-failed", what, next_step, detail="protected")
+            raise StepFailed(Failure(reason, refused=True))
 
         for subcommand in ("plan", "apply"):
             self._require_allowed_flags(subcommand)

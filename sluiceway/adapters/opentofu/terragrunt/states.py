@@ -107,7 +107,8 @@ def require_no_copied_state(workplace: Workplace, own: Source) -> None:
             next_step = "If the unit was renamed, remove its old entry instead."
         else:
             continue
-        raise StepFailed(Reason("preparation-failed", what, next_step, names={"stack": other.id}))
+        reason = Reason("preparation-failed", what, next_step, names={"stack": other.id})
+        raise StepFailed(Failure(reason, refused=True))
 
 
 def rescue_unsaved_state(workplace: Workplace, unit: Unit) -> tuple[str, ...]:
