@@ -43,9 +43,9 @@ class _Sign(str):
     __slots__ = ()
 
 
-def parse_code(text: str) -> Block:
+def parse_code(text: str, label_counts: Mapping[str, int] = _TOP_LEVEL_BLOCKS) -> Block:
     """Return the body of a file of code. Invalid JSON gives an empty body."""
-    return _build_block("", (), _load(text), _TOP_LEVEL_BLOCKS)
+    return _build_block("", (), _load(text), label_counts)
 
 
 def parse_settings(text: str) -> dict[str, Expression]:

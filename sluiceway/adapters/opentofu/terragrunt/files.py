@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 
+from sluiceway.adapters.opentofu.code import json_syntax
 from sluiceway.adapters.opentofu.code.evaluator import (
     UNKNOWN,
     Evaluator,
@@ -36,6 +37,12 @@ _FILE_FUNCTIONS = (
 )  # fmt: skip
 COMMAND_FUNCTIONS = ("get_terraform_command", "get_terraform_cli_args")
 _MAX_FILES = 200
+
+# The number of labels of each type of block. An include may have one or none.
+_JSON_LABEL_COUNTS = {
+    "locals": 0, "terraform": 0, "remote_state": 0, "dependencies": 0, "dependency": 1,
+    "generate": 1,
+}  # fmt: skip
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,14 +90,11 @@ class ConfigFile:
     def text(self) -> str:
         return read_text(self.path)
 
-    @property
-    def is_json(self) -> bool:
-        return self.path.suffix == ".json"
-
     @cached_property
     def body(self) -> Block:
-        """The file's outline. That of a JSON file is empty, so Terragrunt has to be asked."""
-        return Block(is_complete=False) if self.is_json else parse_body(self.text, is_json=False)
+        if self.path.suffix == ".json":
+            return _parse_json(self.text)
+        return parse_body(self.text, is_json=False)
 
     @cached_property
     def locals(self) -> dict[str, Expression]:
@@ -316,6 +320,18 @@ class UnitFiles:
             return paths[0]
         self.has_open_part = True
         return None
+
+
+def _parse_json(text: str) -> Block:
+    """Return the top-level blocks of a JSON file, which ``terragrunt find`` would not list.
+
+    The outline counts as incomplete, because it lacks nested blocks such as hooks.
+    """
+    body = json_syntax.parse_code(text, {**_JSON_LABEL_COUNTS, "include": 0})
+    if any("path" not in block.attributes for block in body.blocks_of_type("include")):
+        body = json_syntax.parse_code(text, {**_JSON_LABEL_COUNTS, "include": 1})
+    body.is_complete = False
+    return body
 
 
 def _list_items(expression: Expression) -> list[Expression]:

@@ -221,11 +221,8 @@ def _read_undeclared(reader: Workplace, path: str) -> Source:
 def _has_plain_backend(files: UnitFiles) -> bool:
     blocks = [block for _, block in files.blocks("remote_state")]
     is_optimised = all(block.text("disable_dependency_optimization") != "true" for block in blocks)
-    has_backend = bool(blocks) or any(
-        "remote_state" in file.body.attributes or (file.is_json and "remote_state" in file.text)
-        for file in files.merged
-    )
-    return has_backend and is_optimised and not _backend_uses_outputs(files)
+    has_attribute = any("remote_state" in file.body.attributes for file in files.merged)
+    return (bool(blocks) or has_attribute) and is_optimised and not _backend_uses_outputs(files)
 
 
 def _backend_uses_outputs(files: UnitFiles) -> bool:
