@@ -4,16 +4,13 @@ import os
 import sys
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import Path
 
 from sluiceway.commands.arguments import UsageProblem
 from sluiceway.commands.context import CommandContext
+from sluiceway.commands.git import Git, GitError, open_git
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.text import make_visible
-from sluiceway.processes import Command, ProcessRunner, Runner, tool_environment
-
-_GIT_TIMEOUT_MINUTES = 10
 
 
 def list_changed_files(context: CommandContext, ref: str) -> tuple[str, set[str]]:
@@ -26,19 +23,13 @@ def list_changed_files(context: CommandContext, ref: str) -> tuple[str, set[str]
     if top is None:
         raise _make_problem(ref, f"{root} is not in a git checkout")
 
-    def relay(text: str) -> None:
-        context.log.write_tool_output("git", text)
-
-    with ProcessRunner(
-        environment=tool_environment(context.args.environ),
-        relay=relay,
-        shown=relay,
-        limit=_GIT_TIMEOUT_MINUTES,
-    ) as runner:
-        git = _Git(runner, top, ref)
-        base = git.find_merge_base()
-        tracked = git.list_files("diff", "--name-only", "--no-renames", "-z", base, "--")
-        untracked = git.list_files("ls-files", "--others", "--exclude-standard", "-z")
+    try:
+        with open_git(context, top) as git:
+            base = _find_merge_base(git, ref)
+            tracked = _list_files(git, "diff", "--name-only", "--no-renames", "-z", base, "--")
+            untracked = _list_files(git, "ls-files", "--others", "--exclude-standard", "-z")
+    except GitError as error:
+        raise _make_problem(ref, str(error)) from None
 
     # A report belongs to no stack, so it would count as a file that all of them may read.
     own_files = set(_identify_own_files(context))
@@ -46,44 +37,26 @@ def list_changed_files(context: CommandContext, ref: str) -> tuple[str, set[str]
     return root.relative_to(top).as_posix(), files | tracked
 
 
-@dataclass(frozen=True, slots=True)
-class _Git:
-    runner: Runner
-    top: Path
-    ref: str
+def _find_merge_base(git: Git, ref: str) -> str:
+    commit = git.try_run("rev-parse", "--verify", "--end-of-options", f"{ref}^{{commit}}")
+    if commit and (base := git.try_run("merge-base", commit.strip(), "HEAD")):
+        return base.strip()
 
-    def find_merge_base(self) -> str:
-        commit = self._try("rev-parse", "--verify", "--end-of-options", f"{self.ref}^{{commit}}")
-        base = commit and self._try("merge-base", commit.strip(), "HEAD")
-        if base:
-            return base.strip()
+    problem = "it has no commit in common with HEAD" if commit else "git knows no such commit"
+    if git.try_run("rev-parse", "--is-shallow-repository") == "true\n":
+        advice = (
+            "This clone is shallow: fetch that ref with its history, for example with "
+            "`fetch-depth: 0` in actions/checkout"
+        )
+    else:
+        advice = "Check the name, or fetch it first"
+    raise _make_problem(ref, f"{problem}. {advice}")
 
-        problem = "it has no commit in common with HEAD" if commit else "git knows no such commit"
-        if (self._try("rev-parse", "--is-shallow-repository") or "").strip() == "true":
-            advice = (
-                "This clone is shallow: fetch that ref with its history, for example with "
-                "`fetch-depth: 0` in actions/checkout"
-            )
-        else:
-            advice = "Check the name, or fetch it first"
-        raise _make_problem(self.ref, f"{problem}. {advice}")
 
-    def list_files(self, *arguments: str) -> set[str]:
-        output = self._try(*arguments, is_quiet=False)
-        if output is None:
-            raise _make_problem(self.ref, f"`git {arguments[0]}` failed: the lines above say why")
-        # git ends the name of an untracked repository with a slash.
-        return {name.removesuffix("/") for name in output.split("\0") if name}
-
-    def _try(self, *arguments: str, is_quiet: bool = True) -> str | None:
-        # In a job's container, the checkout belongs to another user.
-        settings = ("-c", f"safe.directory={self.top}", "-c", "core.fsmonitor=false")
-        argv = ("git", "--no-optional-locks", *settings, *arguments)
-        outcome = self.runner.run(Command(argv, self.top, tried=is_quiet))
-        if outcome.ended == "not-started":
-            raise _make_problem(self.ref, "git can't be started: put it on PATH")
-        is_complete = outcome.ended == "exited" and outcome.exit_code == 0
-        return os.fsdecode(outcome.stdout) if is_complete else None
+def _list_files(git: Git, *arguments: str) -> set[str]:
+    names = git.run(*arguments).split("\0")
+    # git ends the name of an untracked repository with a slash.
+    return {name.removesuffix("/") for name in names if name}
 
 
 def _identify_own_files(context: CommandContext) -> Iterator[tuple[int, int]]:
@@ -96,6 +69,7 @@ def _identify_own_files(context: CommandContext) -> Iterator[tuple[int, int]]:
 
 
 def _identify(file: Path | int) -> tuple[int, int] | None:
+    """Return the device and the inode, which are the same for a path and its file descriptor."""
     try:
         status = os.stat(file)  # noqa: PTH116 - it may be a file descriptor
     except OSError:

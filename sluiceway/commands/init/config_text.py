@@ -26,7 +26,7 @@ from sluiceway.commands.init.proposals import (
     list_stacks,
     list_tools_in_use,
 )
-from sluiceway.model.text import make_visible
+from sluiceway.model.text import join_names, make_visible
 
 _COMMENT_WIDTH = 118
 _MAX_LISTED_PATHS = 6
@@ -171,10 +171,7 @@ def _left_out_section(proposals: Proposals) -> str:
 def _join_paths(paths: set[PurePosixPath]) -> str:
     # Omit a path if one of its parents is listed. The last parent is `.`, which doesn't count.
     outermost = [str(path) for path in sorted(paths) if paths.isdisjoint(path.parents[:-1])]
-    listed = ", ".join(outermost[:_MAX_LISTED_PATHS])
-    if len(outermost) > _MAX_LISTED_PATHS:
-        listed += f" and {len(outermost) - _MAX_LISTED_PATHS} more"
-    return listed
+    return join_names(outermost, _MAX_LISTED_PATHS)
 
 
 def _ignore_section(proposals: Proposals) -> str:

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from sluiceway.model.changes import Change
 from sluiceway.model.rows import Footprint, Row
 from sluiceway.model.sealing import Seals
-from sluiceway.model.text import format_count
+from sluiceway.model.text import format_count, join_names
 
 NO_SEALS = Seals(None)
 BASE_UNKNOWN = (
@@ -106,14 +106,15 @@ def _describe_overlap(
     altered = [change.address for change in own_changes if change.address in base_changes]
     if altered:
         notes.append(
-            f"the default branch has a change to {_join_names(altered)} waiting too: "
+            f"the default branch has a change to {join_names(altered, _MAX_NAMES)} waiting too: "
             "this row shows both as one"
         )
 
     reverted = sorted(base_changes.keys() - {change.address for change in row.changes})
     if reverted:
         count = format_count(len(reverted), "change")
-        names = _join_names([_describe_change(base_changes[address]) for address in reverted])
+        descriptions = [_describe_change(base_changes[address]) for address in reverted]
+        names = join_names(descriptions, _MAX_NAMES)
         notes.append(f"reverts {count} that the default branch has not deployed yet: {names}")
     return notes
 
@@ -121,10 +122,3 @@ def _describe_overlap(
 def _describe_change(change: Change) -> str:
     verb = change.tracking if change.op == "none" else change.op
     return f"{verb} {change.address}"
-
-
-def _join_names(names: Sequence[str]) -> str:
-    text = ", ".join(names[:_MAX_NAMES])
-    if len(names) > _MAX_NAMES:
-        text += f" and {len(names) - _MAX_NAMES} more"
-    return text

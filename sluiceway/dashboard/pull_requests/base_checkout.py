@@ -12,14 +12,13 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from sluiceway.commands.context import CommandContext
+from sluiceway.commands.git import Git, GitError, GitMissing, open_git
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.pull_requests.handover import Pull
 from sluiceway.git_checkout import find_checkout_top
-from sluiceway.processes import Command, ProcessRunner, Runner, tool_environment
 from sluiceway.processes.temp_dirs import private_directory
 from sluiceway.repo_files import is_inside
 
-_GIT_TIMEOUT_MINUTES = 10
 _SUBMODULE_MODE = "160000 "
 _CHECKOUT_ADVICE = (
     "Check out the pull request with actions/checkout, `fetch-depth: 2` and no `ref`."
@@ -58,69 +57,22 @@ def check_out_base(context: CommandContext, pull: Pull) -> Iterator[BaseCheckout
 
     with private_directory() as private:
         base_top = private / "base"
-        with _open_runner(context) as runner:
-            git = _Git(runner, repo_top, index_file=private / "index")
-            commit = _find_base_commit(git, pull)
-            diff = git.run("diff-tree", "-r", "-z", "--name-only", "--no-renames", commit, "HEAD")
-            git.run("read-tree", commit)
-            git.run("checkout-index", "--all", f"--prefix={base_top}/")
-            index_entries = git.run("ls-files", "--stage", "-z").split("\0")
-        changed_files = frozenset(name for name in diff.split("\0") if name)
-
-        # git does not check out submodules, but the job's checkout has the unchanged ones.
-        for entry in index_entries:
-            path = entry.partition("\t")[2]
-            if entry.startswith(_SUBMODULE_MODE) and path not in changed_files:
-                _copy_into(repo_top, base_top, path)
+        try:
+            with open_git(context, repo_top, index_file=private / "index") as git:
+                commit = _find_base_commit(git, pull)
+                changed_files = _list_changed_files(git, commit)
+                _write_commit(git, commit, base_top, changed_files)
+        except GitMissing as error:
+            raise DashboardError(f"{error}.") from None
+        except GitError as error:
+            raise DashboardError(f"{error}. {_CHECKOUT_ADVICE}") from None
 
         base_top.mkdir(exist_ok=True)
         directory = root.relative_to(repo_top)
         yield BaseCheckout(base_top / directory, directory.as_posix(), changed_files)
 
 
-def _open_runner(context: CommandContext) -> ProcessRunner:
-    def relay(text: str) -> None:
-        context.log.write_tool_output("git", text)
-
-    environment = tool_environment(context.args.environ)
-    return ProcessRunner(
-        environment=environment, relay=relay, shown=relay, limit=_GIT_TIMEOUT_MINUTES
-    )
-
-
-@dataclass(frozen=True, slots=True)
-class _Git:
-    """Runs git in the job's checkout, with a separate index."""
-
-    runner: Runner
-    repo_top: Path
-    index_file: Path
-
-    def run(self, *arguments: str) -> str:
-        """Return git's output, or raise ``DashboardError``."""
-        stdout = self._run(arguments, may_fail=False)
-        if stdout is None:
-            raise DashboardError(
-                f"`git {arguments[0]}` failed: the lines above say why. {_CHECKOUT_ADVICE}"
-            )
-        return stdout
-
-    def is_ancestor_of_head(self, sha: str) -> bool:
-        return self._run(("merge-base", "--is-ancestor", sha, "HEAD"), may_fail=True) is not None
-
-    def _run(self, arguments: tuple[str, ...], *, may_fail: bool) -> str | None:
-        # In a job's container, the checkout belongs to another user.
-        argv = ("git", "-c", f"safe.directory={self.repo_top}", *arguments)
-        variables = {"GIT_INDEX_FILE": str(self.index_file)}
-        outcome = self.runner.run(Command(argv, self.repo_top, variables, tried=may_fail))
-        if outcome.ended == "not-started":
-            raise DashboardError(
-                "git can't be started: a preview of a pull request needs it on PATH."
-            )
-        return os.fsdecode(outcome.stdout) if outcome.exit_code == 0 else None
-
-
-def _find_base_commit(git: _Git, pull: Pull) -> str:
+def _find_base_commit(git: Git, pull: Pull) -> str:
     """Return the commit to which the checkout adds the pull request and nothing else.
 
     The event's ``base.sha`` can be older. The pull request would then be blamed for later merges.
@@ -135,12 +87,32 @@ def _find_base_commit(git: _Git, pull: Pull) -> str:
         return parents[0]
 
     # The checkout is not GitHub's merge commit, but may still contain both sides.
-    if git.is_ancestor_of_head(pull.base_sha) and git.is_ancestor_of_head(pull.head):
+    if _is_ancestor_of_head(git, pull.base_sha) and _is_ancestor_of_head(git, pull.head):
         return pull.base_sha
     raise DashboardError(
         "The checkout lacks the merge of this pull request, or the commit before it. "
         f"{_CHECKOUT_ADVICE}"
     )
+
+
+def _is_ancestor_of_head(git: Git, sha: str) -> bool:
+    return git.try_run("merge-base", "--is-ancestor", sha, "HEAD") is not None
+
+
+def _list_changed_files(git: Git, commit: str) -> frozenset[str]:
+    diff = git.run("diff-tree", "-r", "-z", "--name-only", "--no-renames", commit, "HEAD")
+    return frozenset(name for name in diff.split("\0") if name)
+
+
+def _write_commit(git: Git, commit: str, directory: Path, changed_files: frozenset[str]) -> None:
+    git.run("read-tree", commit)
+    git.run("checkout-index", "--all", f"--prefix={directory}/")
+
+    # git does not check out submodules, but the job's checkout has the unchanged ones.
+    for entry in git.run("ls-files", "--stage", "-z").split("\0"):
+        path = entry.partition("\t")[2]
+        if entry.startswith(_SUBMODULE_MODE) and path not in changed_files:
+            _copy_into(git.top, directory, path)
 
 
 def _copy_into(source_root: Path, target_root: Path, path: str) -> None:
