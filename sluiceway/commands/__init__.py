@@ -4,6 +4,7 @@
 
 - ``arguments``: the common options and the exit codes
 - ``project``: the repo and its stacks
+- ``selection``: the stacks that ``--target`` and ``--changed-since`` choose
 - ``context``: what a command needs to run tools
 - ``output``, ``reporting`` and ``progress``: what the user sees
 - ``errors``: how an exception becomes a message and an exit code

@@ -62,7 +62,7 @@ def _load_document(path: Path) -> dict[str, Any]:
 
 
 def _check_repository(repository: object, project: Project) -> None:
-    """Compare the names if both are known. Without them, only the ids and hashes can tell."""
+    """Reject the report of another repository, if the names of both are known."""
     own_name = project.find_name()
     if not repository or not own_name:
         return

@@ -60,10 +60,14 @@ class Approver:
             f"{command}"
         )
 
+    def has_shown(self, row: Row) -> bool:
+        return row.stack in self.shown_ids
+
     def may_show_values(self, stacks: Sequence[Stack]) -> bool:
         """Check whether there may be a prompt, at which the user can ask for values."""
-        has_all_hashes = all(stack.id in self.hashes for stack in stacks)
-        return not (has_all_hashes or self.context.args.github or self._find_terminal() is None)
+        if self.context.args.github or all(stack.id in self.hashes for stack in stacks):
+            return False
+        return self._find_terminal() is not None
 
     def _find_terminal(self) -> Output | None:
         """Return the stream for the prompt. It is stdout only if the report there is text."""

@@ -78,7 +78,11 @@ def open_context(
                 private=private,
             )
             # A pull request's job must run no code of the stacks that it leaves out.
-            if project.open_dependency_ids and not project.replay and command != "pr-preview":
+            if (
+                project.ids_with_unknown_dependencies
+                and not project.replay
+                and command != "pr-preview"
+            ):
                 context.project = complete_dependencies(project, context)
             yield context
 

@@ -191,7 +191,9 @@ def _run_stop(demo_args: Arguments, output: Output, stop: Stop) -> int:
     if stop.command is DemoCommand.DEPLOY:
         with open_context(args, output, stop.command) as context:
             request = deploy.Request((stop.stack,), repair_drift=stop.repair_drift)
-            return deploy.deploy_approved(context, request, _DemoApprover(context, hashes={}))
+            approver = _DemoApprover(context, hashes={})
+            stacks = context.project.select_stacks(request.names)
+            return deploy.deploy_approved(context, request, approver, stacks)
     drift = stop.command is DemoCommand.DRIFT
     return preview.run(args, output, [stop.stack], drift=drift, exit_code=False)
 

@@ -56,24 +56,13 @@ class Request:
 def run(args: Arguments, output: Output, request: Request) -> int:
     """Deploy the stacks in the order of ``dependsOn``, and report the outcome of each."""
     _check_request(request)
-    # A report may name any stack.
-    needed_names = request.filters.list_needed_stacks(
-        () if request.approved_report else request.names
-    )
-    with open_context(args, output, "deploy", needed_names) as context:
+    # A report may name any stack, so all are needed.
+    names = () if request.approved_report else request.names
+    with open_context(args, output, "deploy", request.filters.list_needed_stacks(names)) as context:
         stacks = choose_stacks(context, request.names, request.filters)
+        approver = _create_approver(context, request, stacks)
         if request.approved_report is not None:
-            approver = _read_report(context, request.approved_report, stacks)
             stacks = [stack for stack in stacks if stack.id in approver.hashes]
-        elif request.by_rule:
-            approver = RuleApprover(context, hashes={})
-        else:
-            # If nothing has changed, the hashes are not needed, but they are no mistake.
-            hashed_stacks = stacks or context.project.select_stacks(request.names)
-            stack_ids = [stack.id for stack in hashed_stacks]
-            hashes = parse_hashes(request.hashes, stack_ids, context.project.resolve_id)
-            approver = Approver(context, hashes)
-
         exit_code = deploy_approved(context, request, approver, stacks)
 
     # Without a config file or a stack, this is probably the wrong directory.
@@ -82,14 +71,9 @@ def run(args: Arguments, output: Output, request: Request) -> int:
 
 
 def deploy_approved(
-    context: CommandContext,
-    request: Request,
-    approver: Approver,
-    stacks: Sequence[Stack] | None = None,
+    context: CommandContext, request: Request, approver: Approver, stacks: Sequence[Stack]
 ) -> int:
-    """Deploy those of ``stacks``, or of the named stacks, that ``approver`` approves."""
-    if stacks is None:
-        stacks = context.project.select_stacks(request.names)
+    """Deploy those of ``stacks`` that ``approver`` approves, and return the exit code."""
     context.progress.set_total(len(stacks))
     options = DeployOptions(
         approver,
@@ -111,11 +95,11 @@ def deploy_approved(
         job = replace(context.job(), wait=request.wait, wants_values=wants_values)
         job = job.for_deploys(max(1, min(request.parallel, len(stacks))))
         with closing(deploy_stacks(job, stacks, options, progress=context.progress)) as results:
-            finished_rows = map(finish_row, results)
-            rows = report(
-                context, finished_rows, "deploy", lambda row: row.stack in approver.shown_ids
-            )
+            rows = report(context, map(finish_row, results), "deploy", approver.has_shown)
+    return _choose_exit_code(rows, approver)
 
+
+def _choose_exit_code(rows: Sequence[Row], approver: Approver) -> int:
     outcomes = {row.outcome for row in rows if row.outcome and not row.excused}
     if outcomes <= {"deployed", "in-sync"}:
         return Exit.DONE
@@ -142,12 +126,28 @@ def _check_request(request: Request) -> None:
         raise UsageProblem("name a STACK to deploy, or pass --all, --approved FILE or --auto")
 
 
-def _read_report(context: CommandContext, path: Path, stacks: Sequence[Stack]) -> Approver:
+def _create_approver(
+    context: CommandContext, request: Request, stacks: Sequence[Stack]
+) -> Approver:
+    if request.approved_report is not None:
+        return _create_report_approver(context, request.approved_report, stacks)
+    if request.by_rule:
+        return RuleApprover(context, hashes={})
+
+    # If `--changed-since` leaves no stack, the hashes of the named ones are still no mistake.
+    project = context.project
+    stack_ids = [stack.id for stack in stacks or project.select_stacks(request.names)]
+    return Approver(context, parse_hashes(request.hashes, stack_ids, project.resolve_id))
+
+
+def _create_report_approver(
+    context: CommandContext, path: Path, stacks: Sequence[Stack]
+) -> Approver:
     approved = read_approved_report(path, context.project)
     chosen_ids = {stack.id for stack in stacks}
-    left_ids = [stack_id for stack_id in approved.ids_without_hash if stack_id in chosen_ids]
-    if left_ids:
-        names = make_visible(join_names(left_ids, _MAX_LISTED_STACKS))
+    skipped_ids = [stack_id for stack_id in approved.ids_without_hash if stack_id in chosen_ids]
+    if skipped_ids:
+        names = make_visible(join_names(skipped_ids, _MAX_LISTED_STACKS))
         context.log.write(f"Not deployed, because the report has no hash for them: {names}.")
     if chosen_ids.isdisjoint(approved.hashes):
         context.log.write("The report approves nothing to deploy.")
@@ -192,7 +192,7 @@ def parse_hashes(
 
 
 def _leave_for_approval(row: Row) -> Row:
-    """Report a row that ``--auto`` leaves as a preview would, because leaving it is no failure."""
+    """Remove the outcome of a row that ``--auto`` does not deploy, since that is no failure."""
     is_left = row.outcome == "refused" and row.reason is None and interrupted_by() is None
     return replace(row, outcome=None) if is_left else row
 

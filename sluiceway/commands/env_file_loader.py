@@ -51,6 +51,7 @@ class EnvFileLoader:
         if isinstance(content, EnvFileProblem):
             return content
 
+        # SOPS can leave some variables in clear. Only the others count as secrets in `set`.
         ciphertext = read_if_encrypted(self.root / name, self.root)
         for variable in content.keys() - _UNENCRYPTED_VARIABLE.findall(ciphertext):
             content[variable] = DecryptedValue(content[variable])

@@ -117,9 +117,8 @@ def require_values_allowed(args: Arguments, *, allow_internal: bool) -> None:
     """Raise ``UsageProblem`` if ``--values`` is used in a job whose output is not private."""
     if not args.github:
         return
-    if problem := WorkflowRun.from_arguments(args).check_values_allowed(
-        allow_internal=allow_internal
-    ):
+    run = WorkflowRun.from_arguments(args)
+    if problem := run.check_values_allowed(allow_internal=allow_internal):
         raise UsageProblem(f"--values is refused in GitHub Actions: {problem}")
 
 

@@ -34,9 +34,9 @@ def run(  # noqa: PLR0913 - the last three are options
     # With neither a config file nor a result, this is probably the wrong directory or machine.
     # Exiting with 0 would claim that everything is in sync.
     previewed = [row for row in rows if not row.skipped]
-    is_filtered_out = bool(context.project.stacks and not stacks)
-    has_results = is_filtered_out or bool(previewed if exit_code else rows)
-    if context.project.config.file is None and not has_results:
+    has_results = bool(previewed if exit_code else rows)
+    are_all_filtered_out = bool(context.project.stacks) and not stacks
+    if context.project.config.file is None and not has_results and not are_all_filtered_out:
         return Exit.USAGE
 
     if any(row.failed for row in rows):

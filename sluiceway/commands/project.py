@@ -51,8 +51,8 @@ class Project:
     """Minor warnings, which only ``check`` prints."""
     ignored: tuple[str, ...] = ()
     """The ids that ``ignore`` excludes."""
-    open_dependency_ids: tuple[str, ...] = ()
-    """The stacks that may have further dependencies, which only their tool can tell."""
+    ids_with_unknown_dependencies: tuple[str, ...] = ()
+    """The stacks that may have further dependencies, which only their tool can find."""
 
     @property
     def deploys_disabled_by(self) -> str:
@@ -73,7 +73,10 @@ class Project:
         return origin_name(top) if top else ""
 
     def select_stacks(self, names: Sequence[str]) -> tuple[Stack, ...]:
-        """Return the stacks with these ids or globs, or all. Raises ``UsageProblem`` for a miss."""
+        """Return the stacks with these ids or globs, or all stacks if ``names`` is empty.
+
+        Raises ``UsageProblem`` for a name that matches no stack.
+        """
         if not names:
             return self.stacks
 
@@ -195,7 +198,7 @@ def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) 
         replay=replay,
         remarks=discovered.remarks,
         ignored=discovered.ignored,
-        open_dependency_ids=discovered.open_dependency_ids,
+        ids_with_unknown_dependencies=discovered.ids_with_unknown_dependencies,
     )
 
 

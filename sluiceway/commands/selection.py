@@ -24,7 +24,7 @@ class Filters:
         return bool(self.targets) or self.changed_since is not None
 
     def list_needed_stacks(self, names: Sequence[str]) -> Sequence[str]:
-        """Return the names for ``open_project``. Telling whose file changed takes all stacks."""
+        """Return the names for ``open_project``. ``--changed-since`` needs all stacks."""
         return names if self.changed_since is None else ()
 
 
@@ -68,8 +68,11 @@ def _filter_by_changes(context: CommandContext, stacks: Sequence[Stack], ref: st
 
     if touched.shared_file:
         message = f"{touched.shared_file} has changed since {ref}, and may affect every stack."
+    elif not chosen:
+        message = f"None of the stacks has changed since {ref}."
     else:
-        message = "" if chosen else f"None of the stacks has changed since {ref}."
-    if message and not context.args.quiet:
+        return chosen
+
+    if not context.args.quiet:
         context.log.write(make_visible(message))
     return chosen

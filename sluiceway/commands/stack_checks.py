@@ -36,22 +36,23 @@ def check_stacks(
     findings = [*_StackChecker(project, environ).check_all(), *_check_destroys(project)]
 
     errors: list[Problem] = []
-    messages: dict[bool, list[tuple[KeyPath, str]]] = {True: [], False: []}
+    entry_errors: list[tuple[KeyPath, str]] = []
+    entry_warnings: list[tuple[KeyPath, str]] = []
     for finding in findings:
         if entry := project.config.entry(finding.stack.id):
-            path = ("stacks", entry.index, *finding.key)
-            messages[finding.is_error].append((path, finding.problem))
+            messages = entry_errors if finding.is_error else entry_warnings
+            messages.append((("stacks", entry.index, *finding.key), finding.problem))
         elif finding.is_error:
             # A stack without an entry gets no warnings.
             errors.append(Problem(finding.stack.path, 0, "", finding.problem))
-    if not any(messages.values()):
+    if not entry_errors and not entry_warnings:
         return errors, []
 
     # The file is read again only if a finding needs its line number.
     reading = read_config(project.root)
-    errors += reading.locate(messages[True])
+    errors += reading.locate(entry_errors)
     errors.sort(key=lambda error: (error.file, error.line))
-    return errors, list(reading.locate(messages[False]))
+    return errors, list(reading.locate(entry_warnings))
 
 
 class _StackChecker:
@@ -69,20 +70,8 @@ class _StackChecker:
                 yield from self._check(stack)
 
     def _check(self, stack: Stack) -> Iterator[_Finding]:
-        variables: dict[str, str] = {}
-        is_environment_known = True
-        for name in stack.env_files:
-            content = self._read_env_file(name)
-            if not isinstance(content, EnvFileProblem):
-                variables.update(content)
-                continue
-            is_environment_known = False
-            if content.is_encrypted and not is_encrypted(self._root / name, self._root):
-                problem = (
-                    f"{make_visible(name)} has SOPS ciphertext without its metadata, so it can't "
-                    "be decrypted: encrypt the whole file with sops"
-                )
-                yield _Finding(stack, ("envFile",), problem, is_error=True)
+        yield from self._check_env_files(stack)
+        variables, is_environment_known = self._read_variables(stack)
 
         adapter = self._find_adapter(stack.tool)
         for setting in check_settings(stack, self._root, adapter):
@@ -98,9 +87,33 @@ class _StackChecker:
         if isinstance(adapter, NamesStore) and is_environment_known:
             yield from self._check_store(stack, adapter, variables)
 
+    def _check_env_files(self, stack: Stack) -> Iterator[_Finding]:
+        for name in stack.env_files:
+            content = self._read_env_file(name)
+            has_ciphertext = isinstance(content, EnvFileProblem) and content.is_encrypted
+            if has_ciphertext and not is_encrypted(self._root / name, self._root):
+                problem = (
+                    f"{make_visible(name)} has SOPS ciphertext without its metadata, so it can't "
+                    "be decrypted: encrypt the whole file with sops"
+                )
+                yield _Finding(stack, ("envFile",), problem, is_error=True)
+
+    def _read_variables(self, stack: Stack) -> tuple[dict[str, str], bool]:
+        """Return the variables of the stack's env files, and whether all files could be read."""
+        variables: dict[str, str] = {}
+        is_complete = True
+        for name in stack.env_files:
+            content = self._read_env_file(name)
+            if isinstance(content, EnvFileProblem):
+                is_complete = False
+            else:
+                variables.update(content)
+        return variables, is_complete
+
     def _check_store(
         self, stack: Stack, adapter: NamesStore, variables: Mapping[str, str]
     ) -> Iterator[_Finding]:
+        """Warn if an earlier stack has the same release, state or inventory."""
         environment = tool_environment(
             self._environ, variables, root=self._root, directory=self._root / stack.path
         )
@@ -123,8 +136,9 @@ class _StackChecker:
 
 def _check_destroys(project: Project) -> Iterator[_Finding]:
     dependents: dict[str, list[str]] = {}
-    for stack in project.stacks:
-        for dependency in () if stack.destroy else stack.depends_on:
+    living_stacks = [stack for stack in project.stacks if not stack.destroy]
+    for stack in living_stacks:
+        for dependency in stack.depends_on:
             dependents.setdefault(dependency, []).append(f"`{make_visible(stack.id)}`")
 
     for stack in project.stacks:

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from sluiceway.config.document import printable, suggest_name
 from sluiceway.config.key_types import repo_path
-from sluiceway.config.model import Source, make_stack_id
+from sluiceway.config.model import Provenance, make_stack_id
 from sluiceway.model.paths import Path
 
 Conflict = tuple[Path, str]
@@ -70,27 +70,29 @@ def make_drafts(entries: list[Any], invalid_paths: set[Path]) -> list[Draft]:
 
 
 def check_unique(
-    drafts: list[Draft], sources: Sequence[Source], find_line: Callable[[Path], int]
+    drafts: list[Draft], provenances: Sequence[Provenance], find_line: Callable[[Path], int]
 ) -> Iterator[Conflict]:
     """Yield a conflict for each entry that has the location or the id of an earlier entry."""
 
     def describe(draft: Draft) -> str:
-        return f"`stacks[{sources[draft.index].index}]` (line {find_line(draft.key_path)})"
+        return f"`stacks[{provenances[draft.index].index}]` (line {find_line(draft.key_path)})"
+
+    def explain_expanded_duplicate(draft: Draft, earlier: Draft) -> Conflict:
+        if provenances[earlier.index].index == provenances[draft.index].index:
+            problem = "gives several of its stacks one id: use `${target}` or `${dir}` in it"
+            return (*draft.key_path, "id"), problem
+        problem = (
+            f"expands to the same id as {describe(earlier)}: remove one of them, or give it "
+            "another `name`"
+        )
+        return draft.key_path, problem
 
     first_by_location: dict[Location, Draft] = {}
     first_by_id: dict[str, Draft] = {}
     for draft in drafts:
         twin = first_by_id.get(draft.id or "")
-        if twin and (sources[twin.index].is_expanded or sources[draft.index].is_expanded):
-            if sources[twin.index].index == sources[draft.index].index:
-                problem = "gives several of its stacks one id: use `${target}` or `${dir}` in it"
-                yield (*draft.key_path, "id"), problem
-            else:
-                problem = (
-                    f"expands to the same id as {describe(twin)}: remove one of them, or give it "
-                    "another `name`"
-                )
-                yield draft.key_path, problem
+        if twin and (provenances[twin.index].is_expanded or provenances[draft.index].is_expanded):
+            yield explain_expanded_duplicate(draft, twin)
             continue
 
         if draft.location in first_by_location:

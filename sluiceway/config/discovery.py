@@ -36,8 +36,8 @@ class Discovered:
     """Minor warnings, which only ``check`` prints."""
     ignored: tuple[str, ...] = ()
     """The ids that ``ignore`` excludes."""
-    open_dependency_ids: tuple[str, ...] = ()
-    """The stacks that may have further dependencies, which only their tool can tell."""
+    ids_with_unknown_dependencies: tuple[str, ...] = ()
+    """The stacks that may have further dependencies, which only their tool can find."""
 
 
 def discover(
@@ -81,7 +81,7 @@ def discover(
         warnings=_deduplicate(warnings),
         remarks=(*found_stacks.remarks, *_warn_of_rewritten_numbers(reading)),
         ignored=tuple(filter(config.ignores, all_ids)),
-        open_dependency_ids=tuple(
+        ids_with_unknown_dependencies=tuple(
             stack_id for stack_id, declared in dependencies.items() if not declared.is_complete
         ),
     )

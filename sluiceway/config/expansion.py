@@ -1,7 +1,10 @@
 """Expands each entry with ``targets`` or a path glob into one entry for each of its stacks.
 
-This works on the parsed document, before any key is validated. So what comes out is checked like
-anything typed, and each problem has the line of the entry that the user wrote.
+This works on the parsed document, before any key is validated. So the result is validated like a
+file written by hand, and each problem has the line of the entry that the user wrote.
+
+A written entry first becomes one *template* for each of its targets. A template with a path glob
+then becomes one entry for each matching directory. Variables are replaced last, except in ``path``.
 """
 
 from collections import ChainMap, Counter
@@ -14,7 +17,7 @@ from typing import NamedTuple
 from sluiceway.config.conflicts import Location, make_draft
 from sluiceway.config.document import Finding, Node, Position, find_position, printable
 from sluiceway.config.key_types import repo_path
-from sluiceway.config.model import Source
+from sluiceway.config.model import Provenance
 from sluiceway.config.path_globs import DirectoryMatcher
 from sluiceway.config.rule_keys import SINGLE_STACK_KEYS
 from sluiceway.config.targets import Targets, narrow_to_target
@@ -32,49 +35,53 @@ class Expansion:
     """A document in which each entry is one stack."""
 
     document: Node
-    sources: list[Source] = field(default_factory=list)
+    provenances: list[Provenance] = field(default_factory=list)
     """One for each entry of ``document``."""
     findings: list[Finding] = field(default_factory=list)
     """Why entries could not be expanded, and are missing. The paths are those of the file."""
 
-    def adopt(self, findings: list[Finding]) -> list[Finding]:
-        """Move findings of the file as it is written to the expanded document."""
-        first_indexes: dict[Segment, int] = {}
-        for index, source in enumerate(self.sources):
-            first_indexes.setdefault(source.index, index)
+    def map_to_expanded(self, findings: list[Finding]) -> list[Finding]:
+        """Move each finding of a written entry to the first stack of that entry.
 
-        adopted = []
+        If the entry has no stack, its finding is added to ``self.findings`` instead.
+        """
+        first_indexes: dict[int, int] = {}
+        for index, provenance in enumerate(self.provenances):
+            first_indexes.setdefault(provenance.index, index)
+
+        mapped = []
         for finding in findings:
             written_index = _get_entry_index(finding.path)
             if written_index is None:
-                adopted.append(finding)
+                mapped.append(finding)
             elif written_index in first_indexes:
-                adopted.append(_move(finding, first_indexes[written_index]))
+                mapped.append(_with_entry_index(finding, first_indexes[written_index]))
             else:
                 self.findings.append(finding)
-        return adopted
+        return mapped
 
-    def as_written(self, findings: list[Finding]) -> list[Finding]:
+    def map_to_written(self, findings: list[Finding]) -> list[Finding]:
         """Move findings to the entries that the user wrote, and merge those that repeat.
 
-        A problem that only some stacks of an entry have names them.
+        If only some stacks of an entry have a problem, its message names them.
         """
-        affected: dict[Finding, dict[int, None]] = {}
+        indexes_by_finding: dict[Finding, list[int]] = {}
         for finding in findings:
             index = _get_entry_index(finding.path)
             if index is None:
-                affected.setdefault(finding, {})
+                indexes_by_finding.setdefault(finding, [])
             else:
-                written = _move(finding, self.sources[index].index)
-                affected.setdefault(written, {})[index] = None
+                written = _with_entry_index(finding, self.provenances[index].index)
+                indexes_by_finding.setdefault(written, []).append(index)
 
-        stack_counts = Counter(source.index for source in self.sources)
+        stack_counts = Counter(provenance.index for provenance in self.provenances)
         merged = []
-        for finding, indexes in affected.items():
-            index = _get_entry_index(finding.path)
+        for finding, indexes in indexes_by_finding.items():
+            unique_indexes = list(dict.fromkeys(indexes))
+            written_index = _get_entry_index(finding.path)
             problem = finding.problem
-            if index is not None and len(indexes) < stack_counts[index]:
-                problem += f" (for {self._name_stacks(list(indexes))})"
+            if written_index is not None and len(unique_indexes) < stack_counts[written_index]:
+                problem += f" (for {self._name_stacks(unique_indexes)})"
             merged.append(finding._replace(problem=problem))
         return merged
 
@@ -111,10 +118,10 @@ def expand(
     expanded = Node([entry.node.data for entry in entries], stacks.position)
     for index, entry in enumerate(entries):
         expanded.children[index] = entry.node
-        expanded.child_positions[index] = stacks.child_positions[entry.source.index]
+        expanded.child_positions[index] = stacks.child_positions[entry.provenance.index]
     return Expansion(
         document.with_children({"stacks": expanded}),
-        [entry.source for entry in entries],
+        [entry.provenance for entry in entries],
         list(expander.findings.values()),
     )
 
@@ -124,11 +131,44 @@ class _TooManyStacks(Exception):
 
 
 class _Entry(NamedTuple):
-    source: Source
+    """An entry at any stage of its expansion."""
+
+    provenance: Provenance
     node: Node
 
 
+class _ExplicitEntries:
+    """The entries without a path glob. Each overrides a glob's match with its id or location."""
+
+    def __init__(self, entries: list[_Entry]) -> None:
+        self.entries = entries
+        self.list_paths_matching = cache(self._list_paths_matching)
+        self._indexes: dict[str | Location, int] = {}
+        for index, entry in enumerate(entries):
+            for identity in _list_identities(entry.node):
+                self._indexes[identity] = index
+        self._paths = sorted({key.path for key in self._indexes if isinstance(key, Location)})
+
+    def find_override(self, match: Node) -> int | None:
+        """Return the index of the entry that takes the place of a glob's match."""
+        for identity in _list_identities(match):
+            if identity in self._indexes:
+                return self._indexes[identity]
+        return None
+
+    def inherit_target(self, index: int, target: str | None) -> None:
+        """Give an entry the target of the match that it overrides, unless it has its own."""
+        provenance, node = self.entries[index]
+        if provenance.target is None:
+            self.entries[index] = _Entry(replace(provenance, target=target), node)
+
+    def _list_paths_matching(self, glob: str) -> list[str]:
+        return [path for path in self._paths if glob_matches(glob, path)]
+
+
 class _Expander:
+    """Expands the entries of one document, and collects the problems in ``findings``."""
+
     def __init__(
         self, document: Node, matcher: DirectoryMatcher, *, requires_matches: bool
     ) -> None:
@@ -144,57 +184,59 @@ class _Expander:
         self.findings.setdefault(path, Finding(find_position(self._document, path), path, problem))
 
     def expand_entries(self, stacks: Node) -> list[_Entry]:
-        selections: list[_Entry] = []
+        templates: list[_Entry] = []
         for index, node in enumerate(stacks.children.values()):
-            selections += self._split_by_target(index, node)
-            if len(selections) > MAX_STACKS:
+            templates += self._split_by_target(index, node)
+            if len(templates) > MAX_STACKS:
                 raise _TooManyStacks
 
-        entries = []
-        for selection in selections:
-            substituted = None if selection.source.path_glob else self._substitute(selection)
-            if substituted:
-                entries.append(_Entry(selection.source, substituted))
+        entries, glob_templates = [], []
+        for template in templates:
+            if template.provenance.path_glob:
+                glob_templates.append(template)
+            elif substituted := self._substitute(template):
+                entries.append(_Entry(template.provenance, substituted))
+        if glob_templates:
+            entries = self._add_matches(_ExplicitEntries(entries), glob_templates)
 
-        if globs := [selection for selection in selections if selection.source.path_glob]:
-            self._add_matches(entries, globs)
-
-        entries.sort(key=lambda entry: entry.source.index)
+        entries.sort(key=lambda entry: entry.provenance.index)
         return [self._apply_target(entry) for entry in entries]
 
     def _split_by_target(self, index: int, node: Node) -> Iterator[_Entry]:
-        """Yield the entry once for each target. Of its strings, only ``path`` is replaced yet."""
+        """Yield a template for each of the entry's targets, or a single one if it has none."""
         if not isinstance(node.data, dict):
-            yield _Entry(Source(index), node)
-        elif "targets" not in node.children:
-            yield from self._select(Source(index), node)
-        else:
-            template = node.with_children({"targets": None})
-            if "name" not in node.children:
-                template = template.with_children({"name": _make_text("${target}", node.position)})
-            for target in self._targets.read_entry(("stacks", index), node):
-                source = Source(index, target, is_expanded=True)
-                yield from self._select(source, narrow_to_target(template, target))
-
-    def _select(self, source: Source, node: Node) -> Iterator[_Entry]:
-        """Yield the entry with its final ``path``, unless that or its use as a glob is invalid."""
-        entry_path = ("stacks", source.index)
-        path = node.children.get("path")
-        if path is None or not isinstance(path.data, str):
-            yield _Entry(source, node)
+            yield _Entry(Provenance(index), node)
+            return
+        if "targets" not in node.children:
+            yield from self._resolve_path(Provenance(index), node)
             return
 
-        if source.is_expanded or self._matcher.is_glob(path.data):
-            path = self._replace_variables(path, source, None, ("path",))
+        template = node.with_children({"targets": None})
+        if "name" not in node.children:
+            template = template.with_children({"name": _make_text("${target}", node.position)})
+        for target in self._targets.read_entry(("stacks", index), node):
+            provenance = Provenance(index, target, is_expanded=True)
+            yield from self._resolve_path(provenance, narrow_to_target(template, target))
+
+    def _resolve_path(self, provenance: Provenance, node: Node) -> Iterator[_Entry]:
+        """Yield the entry with its final ``path``, unless that or its use as a glob is invalid."""
+        entry_path = ("stacks", provenance.index)
+        path = node.children.get("path")
+        if path is None or not isinstance(path.data, str):
+            yield _Entry(provenance, node)
+            return
+
+        if provenance.is_expanded or self._matcher.is_glob(path.data):
+            path = self._replace_variables(path, provenance, directory=None, path=("path",))
             if path is None:
                 return
             node = node.with_children({"path": path})
         if not isinstance(path.data, str) or not self._matcher.is_glob(path.data):
-            yield _Entry(source, node)
+            yield _Entry(provenance, node)
             return
 
         for key in SINGLE_STACK_KEYS:
-            if self._document.data["stacks"][source.index].get(key):
+            if self._document.data["stacks"][provenance.index].get(key):
                 problem = "is about one stack, but `path` is a glob: give that stack its own entry"
                 self.report((*entry_path, key), problem)
         try:
@@ -202,50 +244,47 @@ class _Expander:
         except ValueError as error:
             self.report((*entry_path, "path"), str(error))
             return
-        yield _Entry(replace(source, path_glob=glob, is_expanded=True), node)
+        yield _Entry(replace(provenance, path_glob=glob, is_expanded=True), node)
 
-    def _add_matches(self, entries: list[_Entry], globs: list[_Entry]) -> None:
-        """Add the stacks of ``globs``, except those whose place one of ``entries`` takes."""
-        explicit_indexes: dict[str | Location, int] = {}
-        for index, entry in enumerate(entries):
-            explicit_indexes.update(dict.fromkeys(_list_identities(entry.node), index))
-        paths = sorted({key.path for key in explicit_indexes if isinstance(key, Location)})
-        select_paths = cache(lambda glob: [path for path in paths if glob_matches(glob, path)])
-
-        def find_explicit(node: Node) -> int | None:
-            indexes = map(explicit_indexes.get, _list_identities(node))
-            return next((index for index in indexes if index is not None), None)
-
-        for selection in globs:
-            target = selection.source.target
-            for node in self._expand_glob(selection):
-                if (replaced := find_explicit(node)) is not None:
-                    entries[replaced] = _keep_in_target(entries[replaced], target)
+    def _add_matches(self, explicit: _ExplicitEntries, templates: list[_Entry]) -> list[_Entry]:
+        """Return the explicit entries, followed by the matches that none of them overrides."""
+        matches = []
+        for template in templates:
+            for match in self._expand_glob(template):
+                index = explicit.find_override(match)
+                if index is not None:
+                    explicit.inherit_target(index, template.provenance.target)
                     continue
-                entries.append(_Entry(selection.source, node))
-                if len(entries) > MAX_STACKS:
+                matches.append(_Entry(template.provenance, match))
+                if len(explicit.entries) + len(matches) > MAX_STACKS:
                     raise _TooManyStacks
 
-            # A stack that is being retired may have no files left for the glob to match.
-            for path in select_paths(selection.source.path_glob) if target else ():
-                former_match = self._substitute_at(selection, path)
-                if former_match is None or (replaced := find_explicit(former_match)) is None:
-                    continue
-                if entries[replaced].node.data.get("tool") == former_match.data.get("tool"):
-                    entries[replaced] = _keep_in_target(entries[replaced], target)
+            if template.provenance.target:
+                self._pass_target_to_former_matches(explicit, template)
+        return explicit.entries + matches
 
-    def _expand_glob(self, selection: _Entry) -> Iterator[Node]:
-        source = selection.source
-        path_key = ("stacks", source.index, "path")
+    def _pass_target_to_former_matches(self, explicit: _ExplicitEntries, template: _Entry) -> None:
+        """Keep a stack in its target even if it has no files left, as when it is destroyed."""
+        for path in explicit.list_paths_matching(template.provenance.path_glob):
+            match = self._substitute_at(template, path)
+            index = explicit.find_override(match) if match else None
+            if match is None or index is None:
+                continue
+            if explicit.entries[index].node.data.get("tool") == match.data.get("tool"):
+                explicit.inherit_target(index, template.provenance.target)
+
+    def _expand_glob(self, template: _Entry) -> Iterator[Node]:
+        provenance = template.provenance
+        path_key = ("stacks", provenance.index, "path")
         try:
-            directories = self._matcher.match(source.path_glob)
+            directories = self._matcher.match(provenance.path_glob)
         except ValueError as error:
             self.report(path_key, str(error))
             return
 
         has_match = False
         for directory in directories:
-            node = self._substitute_at(selection, directory)
+            node = self._substitute_at(template, directory)
             if node is None:
                 return
             tool = node.data.get("tool")
@@ -257,69 +296,67 @@ class _Expander:
             problem = "matches no directory"
             if directories:
                 problem += " that has something for the entry's `tool`"
-            glob = printable(source.path_glob)
+            glob = printable(provenance.path_glob)
             self.report(path_key, f"`{glob}` {problem}: fix the glob, or remove the entry")
 
-    def _substitute_at(self, selection: _Entry, directory: str) -> Node | None:
+    def _substitute_at(self, template: _Entry, directory: str) -> Node | None:
         """Return the entry that a glob makes for one directory."""
-        source, template = selection
-        path = _make_text(directory, template.children["path"].position)
-        return self._substitute(_Entry(source, template.with_children({"path": path})))
+        provenance, node = template
+        path = _make_text(directory, node.children["path"].position)
+        return self._substitute(_Entry(provenance, node.with_children({"path": path})))
 
-    def _substitute(self, selection: _Entry) -> Node | None:
+    def _substitute(self, template: _Entry) -> Node | None:
         """Return the entry with all its variables replaced, or None if that fails."""
-        source, node = selection
-        if not source.is_expanded:
+        provenance, node = template
+        if not provenance.is_expanded:
             return node
 
         path = node.children.get("path")
         directory = basename(path.source.rstrip("/")) if path else ""
-        # The path is final. A directory's name may contain `${`.
-        result = self._replace_variables(node.with_children({"path": None}), source, directory, ())
+        # The path is already final, and a directory's name in it may contain `${`.
+        without_path = node.with_children({"path": None})
+        result = self._replace_variables(without_path, provenance, directory, path=())
         if result is None or path is None:
             return result
         result.child_positions["path"] = node.child_positions["path"]
         return result.with_children({"path": path})
 
     def _replace_variables(
-        self, node: Node, source: Source, directory: str | None, path: Path
+        self, node: Node, provenance: Provenance, directory: str | None, path: Path
     ) -> Node | None:
+        """``directory`` is the value of ``${dir}``, and ``path`` the node's place in its entry."""
         built_in: dict[Segment, Node] = {}
-        if source.target is not None:
-            built_in["target"] = _make_text(source.target, node.position)
+        if provenance.target is not None:
+            built_in["target"] = _make_text(provenance.target, node.position)
         if directory is not None and directory != ".":
             built_in["dir"] = _make_text(directory, node.position)
 
-        variables: Mapping[Segment, Node] = ChainMap(built_in, self._targets.vars(source.target))
+        variables: Mapping[Segment, Node] = ChainMap(
+            built_in, self._targets.vars(provenance.target)
+        )
         substitution = Substitution(variables, self._budget)
         result = substitution.apply(node, path)
         for key_path, problem in substitution.problems.items():
-            self.report(("stacks", source.index, *key_path), problem)
+            self.report(("stacks", provenance.index, *key_path), problem)
         return None if substitution.problems else result
 
     def _apply_target(self, entry: _Entry) -> _Entry:
-        source, node = entry
-        entry_path = ("stacks", source.index)
-        if source.target is None:
+        """Check the keys that depend on the entry's target, and narrow them if it is inherited."""
+        provenance, node = entry
+        entry_path = ("stacks", provenance.index)
+        if provenance.target is None:
             self._targets.reject_target_names(entry_path, node)
             return entry
 
-        self._targets.check_guards(entry_path, node, source.target)
-        if source.is_expanded:
+        self._targets.check_guards(entry_path, node, provenance.target)
+        if provenance.is_expanded:
             return entry
-        self._targets.check_target_names(entry_path, node, {source.target})
-        return _Entry(source, narrow_to_target(node, source.target))
-
-
-def _keep_in_target(entry: _Entry, target: str | None) -> _Entry:
-    """Give an entry the target of the match that it replaces, with its credentials and guards."""
-    if entry.source.target is not None:
-        return entry
-    return _Entry(replace(entry.source, target=target), entry.node)
+        self._targets.check_target_names(entry_path, node, {provenance.target})
+        return _Entry(provenance, narrow_to_target(node, provenance.target))
 
 
 def _list_identities(node: Node) -> list[str | Location]:
-    """Return an entry's id and location, as far as they can be told."""
+    """Return an entry's id and location. Either is missing if its keys are invalid."""
     if not isinstance(node.data, dict):
         return []
     draft = make_draft(0, node.data, set())
@@ -336,5 +373,5 @@ def _get_entry_index(path: Path) -> int | None:
     return None
 
 
-def _move(finding: Finding, index: int) -> Finding:
+def _with_entry_index(finding: Finding, index: int) -> Finding:
     return finding._replace(path=("stacks", index, *finding.path[2:]))

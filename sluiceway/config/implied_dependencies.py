@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from functools import cache
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
@@ -16,17 +15,18 @@ from sluiceway.model.stacks import Problem, Stack
 def read_dependencies(
     stacks: Sequence[Stack], root: Path, find: AdapterLookup
 ) -> dict[str, Dependencies]:
-    """Return what the files plainly say, by stack id."""
-
-    @cache
-    def find_declaring(tool: str) -> DeclaresDependencies | None:
+    """Return the dependencies that can be read without running a tool, by stack id."""
+    # Checking for a protocol is slow, so it is done once for each tool.
+    adapters: dict[str, DeclaresDependencies] = {}
+    for tool in dict.fromkeys(stack.tool for stack in stacks):
         adapter: object = find(tool)
-        return adapter if isinstance(adapter, DeclaresDependencies) else None
+        if isinstance(adapter, DeclaresDependencies):
+            adapters[tool] = adapter
 
     return {
-        stack.id: adapter.dependencies(stack, root)
+        stack.id: adapters[stack.tool].dependencies(stack, root)
         for stack in stacks
-        if (adapter := find_declaring(stack.tool))
+        if stack.tool in adapters
     }
 
 
@@ -45,17 +45,17 @@ def add_dependencies(
             ids += [other.id for other in find_counterparts(reader, candidates)]
         return tuple(dict.fromkeys(ids))
 
-    def link(stack: Stack, declared: Dependencies) -> Stack:
+    def complete(stack: Stack) -> Stack:
+        declared = dependencies.get(stack.id)
+        if declared is None:
+            return stack
         return replace(
             stack,
             depends_on=add_ids(stack, stack.depends_on, declared.paths),
             implied_source_ids=add_ids(stack, stack.implied_source_ids, declared.output_paths),
         )
 
-    return tuple(
-        link(stack, dependencies[stack.id]) if stack.id in dependencies else stack
-        for stack in stacks
-    )
+    return tuple(map(complete, stacks))
 
 
 def find_cycle(stacks: Sequence[Stack], config_file: str) -> Problem | None:

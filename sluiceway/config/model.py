@@ -17,8 +17,8 @@ _NO_TARGET = TargetKeys.model_construct()
 
 
 @dataclass(frozen=True, slots=True)
-class Source:
-    """Where an entry comes from, after targets and path globs are expanded."""
+class Provenance:
+    """Which written entry a stack was expanded from, and for which target and path glob."""
 
     index: int
     """The position in ``stacks`` as it is written."""
@@ -90,9 +90,9 @@ def build_config(file: str, keys: FileKeys) -> Config:
     )
 
 
-def build_entry(index: int, keys: StackKeys, file_keys: FileKeys, source: Source) -> Entry:
+def build_entry(index: int, keys: StackKeys, file_keys: FileKeys, provenance: Provenance) -> Entry:
     """Return one entry. Settings that it omits come from its target, or else from the top level."""
-    target = file_keys.targets.get(source.target or "", _NO_TARGET)
+    target = file_keys.targets.get(provenance.target or "", _NO_TARGET)
 
     preview_timeout = keys.preview_timeout
     if "preview_timeout" not in keys.model_fields_set:
@@ -117,12 +117,12 @@ def build_entry(index: int, keys: StackKeys, file_keys: FileKeys, source: Source
         depends_on=tuple(dict.fromkeys([*keys.depends_on, *output_sources])),
         drift_enabled=drift_enabled,
         env_file=keys.env_file,
-        target=source.target,
+        target=provenance.target,
         target_env_file=target.env_file,
         settings=settings,
         rules=_merge_rules(keys, target, file_keys),
         destroy=keys.destroy is True,
-        path_glob=source.path_glob,
+        path_glob=provenance.path_glob,
     )
     tickers = _freeze_tickers(keys.tickers or target.tickers or file_keys.tickers)
     environment = keys.environment or target.environment
@@ -131,6 +131,7 @@ def build_entry(index: int, keys: StackKeys, file_keys: FileKeys, source: Source
 
 def _merge_rules(keys: StackKeys, target: TargetKeys, file_keys: FileKeys) -> Rules:
     auto_deploy: list[AutoDeployKeys] | None = None
+    # The nearest `autoDeploy` wins.
     for level in (keys, target, file_keys):
         auto_deploy = level.auto_deploy
         # A rule from further up would bypass the people that this level names.

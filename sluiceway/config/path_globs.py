@@ -21,7 +21,7 @@ from sluiceway.repo_files import is_inside
 
 
 class DirectoryMatcher:
-    """Matches path globs in one repo. Results are cached, since each target asks again."""
+    """Matches path globs in one repo. It caches them, since each target has the same glob."""
 
     def __init__(self, root: Path, search: Search, find: AdapterLookup) -> None:
         self._root = root
@@ -61,32 +61,34 @@ class DirectoryMatcher:
         paths = {"."}
         for index, segment in enumerate(segments):
             is_last = index == len(segments) - 1
-            matches = (
-                match for path in paths for match in self._step(path, segment, is_last=is_last)
-            )
-            paths = set(islice(matches, MAX_DIRECTORIES + 1))
-            if len(paths) > MAX_DIRECTORIES:
-                raise ValueError(f"passes more than {MAX_DIRECTORIES:,} directories: narrow it")
+            parents, paths = paths, set()
+            for parent in parents:
+                matches = self._match_segment(parent, segment, is_last=is_last)
+                paths.update(islice(matches, MAX_DIRECTORIES + 1))
+                if len(paths) > MAX_DIRECTORIES:
+                    raise ValueError(f"passes more than {MAX_DIRECTORIES:,} directories: narrow it")
         return paths
 
-    def _step(self, parent: str, segment: str, *, is_last: bool) -> Iterator[str]:
+    def _match_segment(self, parent: str, segment: str, *, is_last: bool) -> Iterator[str]:
         """Yield the directories that one segment of a glob leads to from ``parent``."""
         if not is_inside(self._root / parent, self._root):
             return
         prefix = "" if parent == "." else f"{parent}/"
 
         if segment == "**":
+            # As in every glob, a trailing `**` means only what is below the directory.
             for path, _names in walk_directories(self._root, parent):
                 if path == parent:
-                    # As in every glob, a trailing `**` means what is below the directory.
-                    if not is_last:
-                        yield path
-                elif "/." not in f"/{path.removeprefix(prefix)}":
+                    is_match = not is_last
+                else:
+                    is_match = not _is_hidden(path.removeprefix(prefix))
+                if is_match:
                     yield path
             return
 
         has_wildcard = "*" in segment or "?" in segment
-        for name in self._list_matching_names(parent, segment) if has_wildcard else [segment]:
+        names = self._list_matching_names(parent, segment) if has_wildcard else [segment]
+        for name in names:
             if os.path.isdir(self._root / parent / name):  # noqa: PTH112 - Path's method can raise
                 yield prefix + name
 
@@ -116,6 +118,10 @@ class _DefaultRecogniser:
         if self._marks:
             return any((directory / mark).is_file() for mark in self._marks)
         return any(path.is_file() and not path.name.startswith(".") for path in directory.iterdir())
+
+
+def _is_hidden(path: str) -> bool:
+    return any(name.startswith(".") for name in path.split("/"))
 
 
 def _choose_recogniser(adapter: object) -> RecognisesDirectories:

@@ -104,7 +104,7 @@ class Reading:
         }
 
     def _as_written(self, findings: list[Finding]) -> list[Finding]:
-        return self.expansion.as_written(findings) if self.expansion else findings
+        return self.expansion.map_to_written(findings) if self.expansion else findings
 
 
 def read_config(root: Path, find: AdapterLookup = find_adapter) -> Reading:
@@ -129,12 +129,12 @@ def read_config(root: Path, find: AdapterLookup = find_adapter) -> Reading:
         reading.add((), f"expected a mapping. Known keys: {', '.join(list_keys(FileKeys))}")
         return reading
 
-    reading.search = Search(root, (*ALWAYS_SEARCHED_TOOLS, *_list_named_tools(document)), find)
+    reading.search = Search(root, _list_searched_tools(document), find)
     find = cache(find)
     expansion = expand(document, DirectoryMatcher(root, reading.search, find))
     reading.root = expansion.document
     reading.expansion = expansion
-    reading.findings = expansion.adopt(findings)
+    reading.findings = expansion.map_to_expanded(findings)
     _validate(reading, expansion, find)
     return reading
 
@@ -150,7 +150,7 @@ def read_other_version(name: str, content: bytes, root: Path) -> Config | None:
     if document is None or findings or not isinstance(document.data, dict):
         return None
 
-    search = Search(root, (*ALWAYS_SEARCHED_TOOLS, *_list_named_tools(document)), find_adapter)
+    search = Search(root, _list_searched_tools(document), find_adapter)
     matcher = DirectoryMatcher(root, search, cache(find_adapter))
     expansion = expand(document, matcher, requires_matches=False)
     keys = _validate_quietly(FileKeys, expansion.document.data)
@@ -158,18 +158,16 @@ def read_other_version(name: str, content: bytes, root: Path) -> Config | None:
         return None
 
     entries = [
-        build_entry(index, entry, keys, expansion.sources[index])
+        build_entry(index, entry, keys, expansion.provenances[index])
         for index, entry in enumerate(keys.stacks)
     ]
     return replace(build_config(name, keys), entries=tuple(entries))
 
 
-def _list_named_tools(document: Node) -> list[str]:
-    return [
-        entry["tool"]
-        for entry in _as_list(document.data.get("stacks"))
-        if isinstance(entry, dict) and isinstance(entry.get("tool"), str)
-    ]
+def _list_searched_tools(document: Node) -> list[str]:
+    entries = _as_list(document.data.get("stacks"))
+    tools = [entry.get("tool") for entry in entries if isinstance(entry, dict)]
+    return [*ALWAYS_SEARCHED_TOOLS, *(tool for tool in tools if isinstance(tool, str))]
 
 
 def _validate(reading: Reading, expansion: Expansion, find: AdapterLookup) -> None:
@@ -213,7 +211,7 @@ def _validate(reading: Reading, expansion: Expansion, find: AdapterLookup) -> No
         keys = file_keys.stacks[index] if file_keys else _validate_quietly(StackKeys, raw_entry)
         if keys is not None:
             keys = keys.model_copy(update={"tool": tools[index], "options": options[index]})
-            entries.append(build_entry(index, keys, top_level_keys, expansion.sources[index]))
+            entries.append(build_entry(index, keys, top_level_keys, expansion.provenances[index]))
     reading.config = replace(reading.config, entries=tuple(entries))
 
 
@@ -328,10 +326,10 @@ def _check_conflicts(
             and (result.tool, (result.path, result.sighting.name)) not in declared
         ]
 
-    is_complete = not expansion.findings and len(drafts) == len(expansion.sources)
+    is_complete = not expansion.findings and len(drafts) == len(expansion.provenances)
     all_ids_known = is_complete and all(draft.id for draft in drafts)
     conflicts = list(
-        check_unique(drafts, expansion.sources, lambda path: reading.position(path).line)
+        check_unique(drafts, expansion.provenances, lambda path: reading.position(path).line)
     )
     conflicts += check_dependencies(
         drafts, reading.config.ignores, list_found_ids, all_ids_known=all_ids_known

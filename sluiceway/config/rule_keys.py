@@ -1,4 +1,4 @@
-"""The values of ``protect``, ``unprotect``, ``hold``, ``autoDeploy`` and ``destroy``.
+"""Validates the values of ``protect``, ``unprotect``, ``hold``, ``autoDeploy`` and ``destroy``.
 
 A glob that can match nothing is refused, because its author believes that it protects something.
 """
@@ -39,6 +39,7 @@ _OPS = get_args(_OpName)
 
 _INSTANCE_KEY = re.compile(r'\[(?:"(?>\\.|[^"\\])*+"|[0-9*?]++)\]')
 """As in ``aws_instance.web[0]`` or ``module.site["eu"]``."""
+_QUOTED_STRING = re.compile(r'"(?>\\.|[^"\\])*+"')
 _NEVER_IN_ADDRESS = re.compile(r"^[!/]|[\s{}\[\]()|,^\\+]|//|[/.$]$")
 _NEVER_IN_TYPE = re.compile(r"^/|[^\w*?:/.$@-]|//|[/.$]$")
 _ACTION_PREFIX = "action "
@@ -78,7 +79,7 @@ def _check_type_glob(value: str) -> str:
 
 def _check_address(value: str) -> str:
     _check_not_blank(value)
-    if "*" in re.sub(r'"(?>\\.|[^"\\])*+"', "", value):
+    if "*" in _QUOTED_STRING.sub("", value):
         raise ValueError("is a glob, expected an exact address as the row prints it")
     return value
 
@@ -141,6 +142,7 @@ Destroy = Annotated[
 
 
 def _find_rule_misfits(rule: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield each key that does not go with the rule's ``op``, and why."""
     ops = rule["op"] if isinstance(rule.get("op"), list) else [rule.get("op")]
     if not ops or any(op not in _OPS for op in ops):
         return

@@ -63,6 +63,7 @@ def _build_entry_schema(
         {"required": ["targets"], "not": {"required": ["options"]}},
     ]
 
+    # The template is a copy of the entry's schema, in which any value may be a variable.
     entry_reference = {"$ref": f"{_REFERENCE_PREFIX}StackKeys"}
     template_reference = _allow_variables_within(entry_reference, definitions)
     template = definitions[f"StackKeys{_TEMPLATE_SUFFIX}"]

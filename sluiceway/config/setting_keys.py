@@ -1,4 +1,4 @@
-"""The values of ``set``. No message quotes a literal, which could be a secret."""
+"""Validates the values of ``set``. No message quotes a literal, which could be a secret."""
 
 import math
 import re
@@ -10,7 +10,7 @@ from pydantic import BeforeValidator, ConfigDict, Discriminator, Field, Tag, Wit
 from sluiceway.adapters.options import Line, Maybe, Options, Text
 from sluiceway.config.document import Node
 from sluiceway.config.key_types import MAPPING_TAG, STRING_TAG, choose_mapping_tag
-from sluiceway.model.paths import Path
+from sluiceway.model.paths import Path, Segment
 from sluiceway.model.settings import Setting
 from sluiceway.processes.environment import SEAL_KEY, is_own_secret
 
@@ -123,15 +123,18 @@ def find_rewritten_numbers(document: Node) -> Iterator[tuple[Path, str]]:
 
 
 def _walk_literals(document: Node) -> Iterator[tuple[Path, Node]]:
-    stacks = document.children.get("stacks")
-    for index, entry in stacks.children.items() if stacks else ():
-        settings = entry.children.get("set")
-        for key, setting in settings.children.items() if settings else ():
+    """Yield each scalar that a ``set`` contains, directly or below ``value``."""
+    for index, entry in _get_children(document, "stacks").items():
+        for key, setting in _get_children(entry, "set").items():
             path = ("stacks", index, "set", key)
             if setting.is_scalar:
                 yield path, setting
             elif "value" in setting.children:
                 yield from _walk_scalars((*path, "value"), setting.children["value"])
+
+
+def _get_children(node: Node, key: str) -> dict[Segment, Node]:
+    return node.children[key].children if key in node.children else {}
 
 
 def _walk_scalars(path: Path, node: Node) -> Iterator[tuple[Path, Node]]:

@@ -8,7 +8,7 @@ from sluiceway.config.variables import Reference, parse_template
 from sluiceway.model.paths import Path, Segment
 
 _GUARDS = ("tickers", "environment", "hold")
-"""An entry must not lower these for a target that has them."""
+"""An entry can't override these if its target has them."""
 _MAX_LISTED_NAMES = 12
 _MAX_SUGGESTIONS = 20
 """Each suggestion compares a typo with every name, so only the first unknown names get one."""
@@ -45,9 +45,8 @@ class Targets:
                 names[item.source] = None
 
         self._require_target_names(entry_path, entry)
-        self.check_target_names(
-            entry_path, entry, {item.source for item in items.children.values()}
-        )
+        listed_names = {item.source for item in items.children.values()}
+        self.check_target_names(entry_path, entry, listed_names)
         if not _name_uses_target(entry):
             problem = (
                 "must use `${target}`, because the entry has `targets`: add it, or omit `name`"
@@ -78,6 +77,7 @@ class Targets:
                 self._report((*entry_path, "unprotect", key), "expected a list of addresses")
 
     def reject_target_names(self, entry_path: Path, entry: Node) -> None:
+        """Check that ``destroy`` and ``unprotect`` name no targets in an entry that has none."""
         if isinstance(_get_data(entry, "destroy"), list):
             problem = "is a list of targets, but the entry has no `targets`: write `destroy: true`"
             self._report((*entry_path, "destroy"), problem)
@@ -86,7 +86,7 @@ class Targets:
             self._report((*entry_path, "unprotect"), problem)
 
     def _require_target_names(self, entry_path: Path, entry: Node) -> None:
-        """Otherwise a target that is added later would be destroyed or unprotected too."""
+        """Check that ``destroy`` and ``unprotect`` name targets, or a new one would get them too."""
         forms = (("destroy", list, "[TARGET]"), ("unprotect", dict, "{TARGET: [ADDRESS]}"))
         for key, form, example in forms:
             value = _get_data(entry, key)

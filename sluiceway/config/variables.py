@@ -15,7 +15,7 @@ from sluiceway.model.paths import Path, Segment
 
 NAME = r"[A-Za-z_][A-Za-z0-9_-]*"
 MAX_EXPANDED_SIZE = 2_000_000
-"""For all entries together. A value counts as one, and so does each ``_CHARACTERS_PER_VALUE``."""
+"""The most values in all entries together. A long string counts as several values."""
 
 _CHARACTERS_PER_VALUE = 32
 _MAX_LISTED_NAMES = 12

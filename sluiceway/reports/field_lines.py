@@ -105,6 +105,7 @@ def change_lines(change: Change, *, legacy: bool = False) -> list[FieldLine]:
     computed_keys = set(change.computed_keys) - set(change.replace_keys)
     lines = _describe_values(change) + _describe_paths(change, computed_keys)
     if change.value_lines:
+        # The version labels go last, and the cause of a replace goes first.
         lines.sort(key=lambda line: line.name.endswith(VERSION_LABELS))
     if not legacy:
         lines.sort(key=lambda line: _FORCES_REPLACE not in line.remarks)
@@ -180,12 +181,13 @@ def format_remarks(remarks: Iterable[Remark], escape: Callable[[str], str]) -> s
 
 def _as_in_earlier_versions(change: Change) -> Change:
     """Remove what earlier versions didn't know, and cut long values in the middle as they did."""
-    alike = {value.path: value for value in change.values if value.old == value.new}
+    # The values of a change are cut in the middle, which can make both sides look the same.
+    ambiguous = {value.path: value for value in change.values if value.old == value.new}
     edits = []
     for edit in change.edits:
-        hashed = next((alike[key] for key in edit.keys if key in alike), None)
-        if hashed and len(edit.values) == 1 and not edit.path.endswith(".image"):
-            edits.append(replace(edit, values=(replace(hashed, path=edit.values[0].path),)))
+        cut_value = next((ambiguous[key] for key in edit.keys if key in ambiguous), None)
+        if cut_value and len(edit.values) == 1 and not edit.path.endswith(".image"):
+            edits.append(replace(edit, values=(replace(cut_value, path=edit.values[0].path),)))
         else:
             edits.append(edit)
     return replace(change, edits=tuple(edits), computed_keys=(), deferred_keys=())
@@ -202,10 +204,11 @@ def _describe_paths(change: Change, computed_keys: set[str]) -> list[FieldLine]:
 
     replace_keys = set(change.replace_keys)
     deferred_keys = set(change.deferred_keys)
-    has_value = _find_paths_with_values(change.value_lines)
+    paths_with_values = _find_paths_with_values(change.value_lines)
     lines = []
     for line, keys in lines_with_keys:
-        if has_value.touches(line.name) or (keys and computed_keys.issuperset(keys)):
+        is_computed = keys and computed_keys.issuperset(keys)
+        if is_computed or paths_with_values.touches(line.name):
             continue
         remarks = list(line.remarks)
         if keys and deferred_keys.issuperset(keys):
@@ -228,11 +231,7 @@ def _describe_values(change: Change) -> list[FieldLine]:
     forcing_paths = [edit.path for edit in change.edits if not replace_keys.isdisjoint(edit.keys)]
     is_forcing = select_lines(values, (*replace_keys, *forcing_paths))
 
-    owners: list[list[Holder]] = [[] for _ in values]
-    if _owners_by_path(change):
-        for holder in change.holders:
-            for line_owners in compress(owners, select_lines(values, _list_owned_paths(holder))):
-                line_owners.append(holder)
+    owners = _list_owners_by_line(change)
 
     lines = []
     for value, forces_replace, line_owners in zip(values, is_forcing, owners, strict=True):
@@ -242,6 +241,17 @@ def _describe_values(change: Change) -> list[FieldLine]:
             remarks.append(Remark("owned by", _join_managers(line_owners)))
         lines.append(replace(line, remarks=(*line.remarks, *remarks)))
     return lines
+
+
+def _list_owners_by_line(change: Change) -> list[list[Holder]]:
+    """Return the owners to name on each of the change's value lines."""
+    owners: list[list[Holder]] = [[] for _ in change.value_lines]
+    if _owners_by_path(change):
+        for holder in change.holders:
+            is_owned = select_lines(change.value_lines, _list_owned_paths(holder))
+            for line_owners in compress(owners, is_owned):
+                line_owners.append(holder)
+    return owners
 
 
 def _value_line(value: ValueLine, *, is_drift: bool = False) -> FieldLine:
@@ -262,6 +272,7 @@ def _value_line(value: ValueLine, *, is_drift: bool = False) -> FieldLine:
     if not value.path:
         return line
     if is_drift:
+        # The op is that of the repair, and the word says what was done by hand.
         return replace(line, word=_DRIFT_WORDS[_OPPOSITE_OPS.get(value.op, value.op)])
     return replace(line, sign=_EDIT_SIGNS[value.op])
 
@@ -382,9 +393,10 @@ def _drifted_field_lines(
 ) -> list[FieldLine]:
     lines = [FieldLine(edit.path, word=_DRIFT_WORDS[edit.op]) for edit in edits]
     lines += [FieldLine(key) for key in keys_without_edit(keys, edits)]
-    has_value = _find_paths_with_values(values)
-    other_lines = [line for line in lines if not has_value.touches(line.name)]
-    return _shorten_paths([*(_value_line(value, is_drift=True) for value in values), *other_lines])
+    paths_with_values = _find_paths_with_values(values)
+    value_lines = [_value_line(value, is_drift=True) for value in values]
+    other_lines = [line for line in lines if not paths_with_values.touches(line.name)]
+    return _shorten_paths(value_lines + other_lines)
 
 
 def _collapse_descriptions(lines: list[FieldLine], *, has_values: bool) -> list[FieldLine]:
@@ -404,14 +416,15 @@ def _collapse_descriptions(lines: list[FieldLine], *, has_values: bool) -> list[
 
 def _collapse_empty_fields(lines: list[FieldLine]) -> list[FieldLine]:
     """Name the empty fields that are removed on one line. A provider's state is full of them."""
-    is_empty = [
-        line.sign == "-" and line.value in _EMPTY_VALUES and not line.remarks for line in lines
-    ]
-    if sum(is_empty) < _MIN_EMPTY_FIELDS:
+    empty_names, other_lines = [], []
+    for line in lines:
+        if line.sign == "-" and line.value in _EMPTY_VALUES and not line.remarks:
+            empty_names.append(line.name)
+        else:
+            other_lines.append(line)
+    if len(empty_names) < _MIN_EMPTY_FIELDS:
         return lines
-    names = ", ".join(line.name for line in compress(lines, is_empty))
-    other_lines = [line for line, empty in zip(lines, is_empty, strict=True) if not empty]
-    return [*other_lines, FieldLine(names, "-", remarks=(Remark("all empty"),))]
+    return [*other_lines, FieldLine(", ".join(empty_names), "-", remarks=(Remark("all empty"),))]
 
 
 def _shorten_paths(lines: Iterable[FieldLine]) -> list[FieldLine]:

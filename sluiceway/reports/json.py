@@ -31,7 +31,7 @@ def to_json(document: Mapping[str, Any]) -> str:
 
 def rows_document(rows: Iterable[Row], repository: str = "") -> Document:
     """Return the output of ``preview``, ``drift`` and ``deploy``."""
-    # Snapshots are made from `row_document`, and have kept `refreshed` in a place of their own.
+    # `refreshed` is added only here, because snapshots use `row_document` and store it elsewhere.
     stacks = [row_document(row) | _omit_none(refreshed=row.refreshed or None) for row in rows]
     return _omit_none(version=_FORMAT_VERSION, repository=repository or None, stacks=stacks)
 

@@ -161,7 +161,7 @@ def list_relabelled(
 
 
 def _fence_block(block: Sequence[BlockLine], indent: str) -> Iterator[str]:
-    """Yield a code block. No line of it can hold a fence, so none can end it."""
+    """Yield a code block. Three backticks in a line are escaped, so that they can't end it."""
     is_diff = any(line.sign in "+-" for line in block)
     yield f"{indent}```{'diff' if is_diff else 'yaml'}"
     for line in block:
@@ -192,11 +192,7 @@ def _render_row(view: RowView, options: Sequence[str] | None, detail: _Detail) -
     ]
     if drift := _list_at_detail(view.drift, detail):
         paragraphs += [view.drift_heading, "\n".join(drift)]
-    paragraphs += [f"Waits: {message_to_markdown(sentence)}" for sentence in view.waits]
-    for label, reason in view.reasons:
-        paragraphs.append(f"{label}: {message_to_markdown(reason.text)}")
-    paragraphs.append("\n".join(_list_done(view, detail)))
-    paragraphs.append("\n".join(f"- Note: {message_to_markdown(note)}" for note in row.notes))
+    paragraphs += _list_messages(view, detail)
     if has_lost_values:
         paragraphs.append("The values of this stack did not fit here. `--values` shows them.")
     if not shows_fields:
@@ -204,6 +200,16 @@ def _render_row(view: RowView, options: Sequence[str] | None, detail: _Detail) -
     if command := view.command(options):
         paragraphs.append(f"To deploy exactly this: {to_code_span(command)}")
     return _PARAGRAPH_BREAK.join(filter(None, paragraphs))
+
+
+def _list_messages(view: RowView, detail: _Detail) -> Iterator[str]:
+    """Yield the paragraphs below a row's objects. Some may be empty."""
+    for sentence in view.waits:
+        yield f"Waits: {message_to_markdown(sentence)}"
+    for label, reason in view.reasons:
+        yield f"{label}: {message_to_markdown(reason.text)}"
+    yield "\n".join(_list_done(view, detail))
+    yield "\n".join(f"- Note: {message_to_markdown(note)}" for note in view.row.notes)
 
 
 def _list_at_detail(objects: Iterable[ObjectView], detail: _Detail) -> list[str]:

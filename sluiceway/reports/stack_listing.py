@@ -1,4 +1,4 @@
-"""Says what ``sluiceway stacks`` lists about a stack beside its options, for all formats."""
+"""Collects the keys that ``sluiceway stacks`` lists for a stack, apart from its options."""
 
 from typing import Any
 

@@ -231,6 +231,7 @@ def _display_name(change: Change) -> str:
 
 
 def _is_name_with_type(change: Change) -> bool:
+    """Check whether the address is the name with ``TYPE.`` inserted somewhere."""
     type_step = f"{change.type}."
     start = common_prefix_length(change.address, change.name)
     # The name may begin like the type, so the type can start before the two differ.
@@ -262,7 +263,8 @@ def _field_lines(fields: Iterable[FieldLine], depth: int) -> Iterator[Line]:
 
 
 def _block_line(line: BlockLine, depth: int) -> Line:
-    indent = len(line.text[1:]) - len(line.text[1:].lstrip()) + 1
+    after_sign = line.text[1:]
+    indent = len(line.text) - len(after_sign.lstrip())
     return make_line(
         Span(f"{line.sign} ", _SIGN_STYLES.get(line.sign, "plain")),
         *map(Span, line.parts, cycle(_PART_STYLES)),

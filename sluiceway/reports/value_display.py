@@ -25,12 +25,12 @@ _NOTHING = "(none)"
 
 
 class BlockLine(NamedTuple):
-    """A line of a text or a tree. Its text is already visible, and its parts join up to it."""
+    """A line of a text or a tree, with its invisible characters already escaped."""
 
     sign: str
     """``+``, ``-``, a space, or ``…`` for a line that says what is left out."""
     parts: tuple[str, ...]
-    """Every second part differs from the corresponding line of the other side."""
+    """The pieces of the text. Every second one differs from the other side, and is highlighted."""
 
     @property
     def text(self) -> str:
@@ -66,7 +66,7 @@ def display_value(line: ValueLine, *, is_drift: bool = False) -> ValueDisplay:
 
 
 def select_lines(lines: Sequence[ValueLine], paths: Iterable[str]) -> list[bool]:
-    """Tell for each line whether it is about one of ``paths``.
+    """Return for each line whether it is about one of ``paths``.
 
     An adapter may number the items of a set differently. If a path lies in a field but matches none
     of its lines, all lines of that field are selected.
@@ -81,7 +81,7 @@ def select_lines(lines: Sequence[ValueLine], paths: Iterable[str]) -> list[bool]
 
 
 class PathSet:
-    """Written field paths."""
+    """A set of written field paths, which also finds their parents and children."""
 
     def __init__(self, paths: Iterable[str]) -> None:
         self._paths = set(paths) - {""}
@@ -89,13 +89,13 @@ class PathSet:
 
     def touches(self, path: str) -> bool:
         """Check whether a path is one of these, or lies above or below one."""
-        return bool(path and self._paths) and (
-            path in self._parents or is_within(path, self._paths)
-        )
+        if not path or not self._paths:
+            return False
+        return path in self._parents or is_within(path, self._paths)
 
 
 def _mark_differences(block: Sequence[str]) -> tuple[BlockLine, ...]:
-    """Mark what differs where some removed lines are followed by as many added ones."""
+    """Mark the differences in each run of removed lines that as many added lines follow."""
     lines = [BlockLine(text[0], (make_visible(text)[2:],)) for text in block]
     runs = [list(run) for _, run in groupby(lines, key=lambda line: line.sign)]
     for removed, added in pairwise(runs):

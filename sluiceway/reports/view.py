@@ -50,10 +50,6 @@ _MIN_GROUP_SIZE = 8
 _MIN_TAGGED_GROUP_SIZE = 3
 _TAG_PATH = re.compile(r"(?:metadata\.)?\w*(?:tags|labels|annotations)", re.IGNORECASE)
 
-# Only an object's own labels are harmless. Changing one in a pod template restarts the pods, and
-# changing one in a selector selects other pods.
-_VERSION_LABELS = frozenset(VERSION_LABELS)
-
 
 class RowView:
     """The content of a row, arranged for display.
@@ -90,7 +86,7 @@ class RowView:
 
     @property
     def rule_labels(self) -> list[str]:
-        """What the stack's rules make of this row, in a few words each."""
+        """Short labels for a row that destroys its stack, is blocked, or needs no approval."""
         row = self.row
         labels = []
         if row.destroys and row.changes:
@@ -380,8 +376,7 @@ def _split_off_groups(objects: list[ObjectView]) -> tuple[list[Group], list[Obje
 
     groups = []
     for members in objects_by_lines.values():
-        change = members[0].change
-        only_tags = all(map(_TAG_PATH.match, set(change.changed_keys) - set(change.computed_keys)))
+        only_tags = _changes_only_tags(members[0].change)
         if len(members) >= (_MIN_TAGGED_GROUP_SIZE if only_tags else _MIN_GROUP_SIZE):
             groups.append(Group(members))
 
@@ -389,8 +384,15 @@ def _split_off_groups(objects: list[ObjectView]) -> tuple[list[Group], list[Obje
     return groups, [obj for obj in objects if obj.change.address not in grouped]
 
 
+def _changes_only_tags(change: Change) -> bool:
+    stated_keys = set(change.changed_keys) - set(change.computed_keys)
+    return all(_TAG_PATH.match(key) for key in stated_keys)
+
+
 def _changes_only_version_labels(change: Change) -> bool:
     if change.op != "update" or change.tracking or change.holders or change.unchecked:
         return False
     paths = {*change.changed_keys, *(value.path for value in change.values)}
-    return bool(paths) and paths <= _VERSION_LABELS
+    # Only an object's own labels are harmless. Changing one in a pod template restarts the pods,
+    # and changing one in a selector selects other pods.
+    return bool(paths) and paths.issubset(VERSION_LABELS)

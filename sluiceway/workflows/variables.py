@@ -33,36 +33,48 @@ _DASHBOARD_EVENTS = ("push", "issues", "schedule")
 
 
 def check_set_variables(workflow: Workflow, names: Collection[str]) -> Iterator[Remark]:
-    """Look at each place where a job that scans or deploys defines one of ``names``."""
-    for step in workflow.active_steps if names else ():
-        if not step.starts_tools or step.command == "pr-preview":
+    """Check each place where a job that scans or deploys defines one of ``names``."""
+    if not names:
+        return
+    for step in workflow.active_steps:
+        if step.starts_tools and step.command != "pr-preview":
+            yield from _check_env(workflow, step, names)
+            yield from _check_scripts(workflow, step, names)
+
+
+def _check_env(workflow: Workflow, step: Step, names: Collection[str]) -> Iterator[Remark]:
+    """Check the ``env`` from which the step gets each variable."""
+    for name in names:
+        env_path = next((path for path, variables in step.env.items() if name in variables), None)
+        if env_path is None:
             continue
-        earlier_steps = get_job_steps(workflow.jobs[step.job])[: step.index]
-
-        for name in names:
-            for env_path, variables in step.env.items():
-                if name in variables:
-                    cause = _find_cause_in_env(str(variables[name]), step, earlier_steps, workflow)
-                    if cause:
-                        yield Remark("warning", (*env_path, name), _describe(name, cause))
-                    break
-
-        for index, earlier in enumerate(earlier_steps):
-            script = str(earlier.get("run", ""))
-            for line in script.splitlines() if "GITHUB_ENV" in script else ():
-                assigned = [name for name in _ASSIGNMENT.findall(line) if name in names]
-                if assigned and (cause := _find_cause_in_script(line, earlier)):
-                    path = ("jobs", step.job, "steps", index, "run")
-                    yield Remark("warning", path, _describe(assigned[0], cause))
+        if cause := _find_cause_in_env(str(step.env[env_path][name]), step, workflow):
+            yield Remark("warning", (*env_path, name), _describe(name, cause))
 
 
-def _find_cause_in_env(
-    value: str, step: Step, earlier_steps: list[Mapping[str, Any]], workflow: Workflow
-) -> str:
-    expressions = " ".join(_EXPRESSION.findall(value))
+def _check_scripts(workflow: Workflow, step: Step, names: Collection[str]) -> Iterator[Remark]:
+    """Check the earlier steps that write variables to ``GITHUB_ENV``."""
+    for index, earlier in enumerate(_list_earlier_steps(workflow, step)):
+        script = str(earlier.get("run", ""))
+        if "GITHUB_ENV" not in script:
+            continue
+        for line in script.splitlines():
+            assigned = [name for name in _ASSIGNMENT.findall(line) if name in names]
+            if assigned and (cause := _find_cause_in_script(line, earlier)):
+                path = ("jobs", step.job, "steps", index, "run")
+                yield Remark("warning", path, _describe(assigned[0], cause))
+
+
+def _list_earlier_steps(workflow: Workflow, step: Step) -> list[Mapping[str, Any]]:
+    return get_job_steps(workflow.jobs[step.job])[: step.index]
+
+
+def _find_cause_in_env(value: str, step: Step, workflow: Workflow) -> str:
+    """Return what makes a value of ``env`` depend on the run, or an empty string."""
+    expressions = _join_expressions(value)
     for other_name in _OTHER_VARIABLE.findall(expressions):
         for variables in step.env.values():
-            expressions += " ".join(["", *_EXPRESSION.findall(str(variables.get(other_name)))])
+            expressions += " " + _join_expressions(str(variables.get(other_name)))
 
     for context in _RUN_CONTEXT.findall(expressions):
         # The caller of a reusable workflow may pass a constant.
@@ -70,7 +82,7 @@ def _find_cause_in_env(
             return f"`{printable(context)}`"
 
     step_ids = _STEP_OUTPUT.findall(expressions)
-    for earlier in earlier_steps:
+    for earlier in _list_earlier_steps(workflow, step):
         if earlier.get("id") in step_ids:
             script = str(earlier.get("run", ""))
             if cause := _find_cause_in_script(script, earlier):
@@ -79,12 +91,15 @@ def _find_cause_in_env(
 
 
 def _find_cause_in_script(script: str, step: Mapping[str, Any]) -> str:
-    expressions = " ".join(_EXPRESSION.findall(script))
-    if match := _RUN_CONTEXT.search(expressions) or _RUN_IN_SHELL.search(script):
+    if match := _RUN_CONTEXT.search(_join_expressions(script)) or _RUN_IN_SHELL.search(script):
         return f"`{printable(match.group())}`"
 
     results = {evaluate_condition(step.get("if", True), event) for event in _DASHBOARD_EVENTS}
     return "a step that only some events run" if False in results and len(results) > 1 else ""
+
+
+def _join_expressions(text: str) -> str:
+    return " ".join(_EXPRESSION.findall(text))
 
 
 def _describe(name: str, cause: str) -> str:

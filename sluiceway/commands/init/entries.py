@@ -6,8 +6,9 @@ options stay what they would be with an entry each.
 
 import posixpath
 import re
+from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass, field
-from itertools import count
 from typing import Any
 
 from sluiceway.adapters.base import Proposal
@@ -16,6 +17,7 @@ from sluiceway.commands.init.proposals import Proposals
 
 _TARGET_NAME = re.compile(r"[A-Za-z0-9._-]+")
 _PATH_THAT_IS_AN_ID = re.compile(r"[A-Za-z0-9._/@+-]+")
+"""An entry with ``targets`` may repeat its path as ``id``, which allows only these characters."""
 _TARGET = "${target}"
 
 _ByTarget = dict[str, Any]
@@ -39,33 +41,54 @@ class Entries:
     """The ``vars`` of each target."""
 
 
-class _Differs(Exception):
+@dataclass
+class _Group:
+    """Proposals that may become one entry."""
+
+    tool: str
+    proposals: dict[str, Proposal] = field(default_factory=dict)
+    """By target. A proposal without a target is alone in its group, under an empty string."""
+
+    @property
+    def has_targets(self) -> bool:
+        """A single stack gets a target only if its adapter has named one."""
+        target, proposal = next(iter(self.proposals.items()))
+        return bool(target) and (len(self.proposals) > 1 or bool(proposal.environment))
+
+
+class _StacksDiffer(Exception):
     """The stacks differ in more than their environment."""
 
 
 def build_entries(stacks: Proposals) -> Entries:
-    groups: dict[object, dict[str, Proposal]] = {}
-    tools: dict[object, str] = {}
+    entries = Entries()
+    for group in _group_proposals(stacks):
+        if group.has_targets:
+            with suppress(_StacksDiffer):
+                entries.stacks.append(_combine(group, entries.variables))
+                continue
+        for proposal in group.proposals.values():
+            keys = _list_keys(group.tool, proposal)
+            entries.stacks.append(Entry(keys, doubts=proposal.unsure.splitlines()))
+    return entries
+
+
+def _group_proposals(stacks: Proposals) -> Iterable[_Group]:
+    groups: dict[tuple[object, ...], _Group] = {}
     for index, (tool, proposal) in enumerate(stacks):
         target = "" if proposal.path_glob else _find_target(proposal)
-        if not target:
-            key: object = (tool, proposal.path_glob or index)
+        key: tuple[object, ...]
+        if proposal.path_glob:
+            # Any one of the matches has the keys for the glob's entry.
+            key = (tool, "glob", proposal.path_glob)
+        elif not target:
+            key = (tool, "alone", index)
         elif proposal.name:
             key = (tool, "named", proposal.path, proposal.name.removesuffix(target))
         else:
             key = (tool, "siblings", posixpath.dirname(proposal.path))
-        groups.setdefault(key, {})[target] = proposal
-        tools[key] = tool
-
-    entries = Entries()
-    for key, proposals in groups.items():
-        try:
-            entries.stacks.append(_combine(tools[key], proposals, entries.variables))
-        except _Differs:
-            for proposal in proposals.values():
-                keys = _list_keys(tools[key], proposal)
-                entries.stacks.append(Entry(keys, proposal.unsure.splitlines()))
-    return entries
+        groups.setdefault(key, _Group(tool)).proposals[target] = proposal
+    return groups.values()
 
 
 def _find_target(proposal: Proposal) -> str:
@@ -95,21 +118,19 @@ def _list_keys(tool: str, proposal: Proposal) -> dict[str, Any]:
     return {key: value for key, value in keys.items() if value}
 
 
-def _combine(
-    tool: str, proposals: dict[str, Proposal], variables: dict[str, dict[str, str]]
-) -> Entry:
+def _combine(group: _Group, variables: dict[str, dict[str, str]]) -> Entry:
     """Return one entry for the proposals of all targets, and add the variables that it needs."""
+    proposals = group.proposals
     first_target, first = next(iter(proposals.items()))
-    if not first_target or (len(proposals) == 1 and not first.environment):
-        raise _Differs
+    keys = {target: _list_keys(group.tool, proposal) for target, proposal in proposals.items()}
 
-    keys = {target: _list_keys(tool, proposal) for target, proposal in proposals.items()}
+    # The name and the context may differ freely, so they are set aside and added back below.
     contexts = {}
     for target, target_keys in keys.items():
         target_keys.pop("name", None)
         contexts[target] = target_keys.get("options", {}).pop("context", None)
     if None in contexts.values() and any(contexts.values()):
-        raise _Differs
+        raise _StacksDiffer
 
     shared_keys = _unify(keys)
     entry = {"path": shared_keys.pop("path"), "targets": list(proposals)}
@@ -122,7 +143,8 @@ def _combine(
     for target in proposals:
         variables.setdefault(target, {})
     if any(contexts.values()):
-        entry["options"] = {"context": _add_context(contexts, variables), **entry["options"]}
+        context = _add_context_variable(contexts, variables)
+        entry["options"] = {"context": context, **entry["options"]}
     return Entry(entry, _merge_doubts(proposals))
 
 
@@ -138,14 +160,19 @@ def _merge_doubts(proposals: dict[str, Proposal]) -> list[str]:
     ]
 
 
-def _add_context(contexts: _ByTarget, variables: dict[str, dict[str, str]]) -> str:
-    """Store each target's context in the first variable that has no other value yet."""
-    names = (f"context{number}" if number > 1 else "context" for number in count(1))
-    name = next(
-        name
-        for name in names
-        if all(variables[target].get(name, value) == value for target, value in contexts.items())
-    )
+def _add_context_variable(contexts: _ByTarget, variables: dict[str, dict[str, str]]) -> str:
+    """Store each target's context in a variable, and return the reference to it."""
+
+    def has_other_value(name: str) -> bool:
+        return any(
+            variables[target].get(name, value) != value for target, value in contexts.items()
+        )
+
+    name, number = "context", 1
+    while has_other_value(name):
+        number += 1
+        name = f"context{number}"
+
     for target, context in contexts.items():
         variables[target][name] = context
     return f"${{{name}}}"
@@ -155,7 +182,7 @@ def _unify(parts: _ByTarget) -> Any:
     """Return the one value that expands to each target's part."""
     first, *others = parts.values()
     if any(type(other) is not type(first) for other in others):
-        raise _Differs
+        raise _StacksDiffer
 
     if isinstance(first, str):
         return _unify_strings(parts)
@@ -165,7 +192,7 @@ def _unify(parts: _ByTarget) -> Any:
         return [_unify(_select(parts, index)) for index in range(len(first))]
     if all(other == first for other in others):
         return first
-    raise _Differs
+    raise _StacksDiffer
 
 
 def _unify_strings(texts: _ByTarget) -> str:
@@ -177,7 +204,7 @@ def _unify_strings(texts: _ByTarget) -> str:
     for pieces in (first.split(first_target), first.rsplit(first_target, 1)):
         if "$" not in first and all(target.join(pieces) == text for target, text in texts.items()):
             return _TARGET.join(pieces)
-    raise _Differs
+    raise _StacksDiffer
 
 
 def _select(parts: _ByTarget, key: Any) -> _ByTarget:

@@ -40,7 +40,8 @@ def propose_stacks(root: Path) -> Proposals:
 
     # Programs and root modules come first, because they may deploy the manifests next to them.
     programs = _propose_found_stacks(root)
-    stackless_projects = _map_paths_to_tools([pair for pair in programs if pair[1].left_out])
+    left_out = [(tool, proposal) for tool, proposal in programs if proposal.left_out]
+    stackless_projects = _map_paths_to_tools(left_out)
     programs += _ask_adapters(code_adapters, root, earlier=programs)
 
     manifests = _ask_adapters(manifest_adapters, root, earlier=programs)

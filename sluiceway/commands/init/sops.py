@@ -1,8 +1,9 @@
-"""Finds out whether the proposed stacks need sops, and has the workflow steps that set it up."""
+"""Adds sops to the workflow of ``init`` if a proposed stack reads an encrypted file."""
 
 import os
 import posixpath
 from collections.abc import Iterator
+from itertools import product
 from pathlib import Path
 
 from sluiceway.adapters.base import JobSteps, ReadsElsewhere
@@ -58,7 +59,7 @@ def needs_sops(stacks: Proposals, root: Path) -> bool:
         adapter: object = find_adapter(tool)
         if isinstance(adapter, ReadsElsewhere):
             globs = adapter.reads(to_stack(tool, proposal), root)
-            if any(glob_matches(glob, file) for glob in globs for file in files):
+            if any(glob_matches(glob, file) for glob, file in product(globs, files)):
                 return True
     return False
 

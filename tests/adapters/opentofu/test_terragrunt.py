@@ -52,7 +52,7 @@ def test_plain_dependencies_become_depends_on(tmp_path, app, shared, link):
         ("live/net",) * (link in ("order", "outputs")),
         ("live/net",) * (link == "outputs"),
     )
-    assert discovered.open_dependency_ids == ("live/app",) * (link == "open")
+    assert discovered.ids_with_unknown_dependencies == ("live/app",) * (link == "open")
 
 
 def test_cycle_is_a_problem_of_the_config(tmp_path):
