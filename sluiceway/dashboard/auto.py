@@ -22,7 +22,7 @@ BATCH_SIZE = 20
 
 def auto(step: Step, work: Work) -> int:
     """Do the work and return the exit code. A part that fails does not stop the other parts."""
-    exit_code = Exit.DONE if work == "scan" else _deploy_ticks(step)
+    exit_code = Exit.DONE if work == "scan" else _deploy_approved_rows(step)
 
     rescan_requested = step.result.rescan
     needs_scan = work != "ticks" or (rescan_requested and not step.job.is_interrupted())
@@ -35,7 +35,7 @@ def auto(step: Step, work: Work) -> int:
             # record may have been waiting for this scan.
             include_queued = rescan_requested or work == "scan"
             if _has_work_to_deploy(step, scanned.board or Board(), include_queued=include_queued):
-                exit_code = max(exit_code, _deploy_ticks(step))
+                exit_code = max(exit_code, _deploy_approved_rows(step))
 
     step.result.rescan = False
     return exit_code
@@ -47,7 +47,7 @@ def _has_work_to_deploy(step: Step, board: Board, *, include_queued: bool) -> bo
     return include_queued and any(row.state == "queued" for row in board.rows.values())
 
 
-def _deploy_ticks(step: Step) -> int:
+def _deploy_approved_rows(step: Step) -> int:
     """Settle, resolve and apply, until nothing more can be deployed or the run is cancelled."""
     exit_code: int = Exit.DONE
     has_ticks = True
@@ -74,6 +74,7 @@ def _apply_all(step: Step, matrix: Sequence[GoDocument]) -> int:
     def apply_entry(entry: GoDocument) -> int:
         with step.turns.take(), _continue_after_error(step, prefix=f"{entry['stack']}: "):
             return apply(step, entry["deployment"])
+        # The error is among the result's problems, which fail the command in the end.
         return Exit.DONE
 
     if step.parallel == 1:

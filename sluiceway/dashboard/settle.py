@@ -24,7 +24,7 @@ from sluiceway.dashboard.commits.freshness import (
     OUTDATED,
     SUPERSEDED,
     TICK_AGAIN,
-    find_outdated_stacks,
+    find_outdated_ticks,
     find_stacks_without_preview,
     find_unscanned_stacks,
     is_superseded,
@@ -116,7 +116,7 @@ def _start_waiting_records(
         if record.is_waiting and record.id not in step.postponed
     ]
     tick_times = {record.stack: record.approval.ticked_at for record in waiting}
-    outdated = find_outdated_stacks(step, tick_times)
+    outdated = find_outdated_ticks(step, tick_times)
 
     for record in waiting:
         stack = record.stack

@@ -20,7 +20,7 @@ from sluiceway.dashboard.body.rule_lines import describe_blocker
 from sluiceway.dashboard.commits.freshness import (
     OUTDATED,
     TICK_AGAIN,
-    find_outdated_stacks,
+    find_outdated_ticks,
     make_unknown_row,
 )
 from sluiceway.dashboard.deployments.records import Record, find_rival, read_record, set_status
@@ -136,7 +136,7 @@ def _find_reason_to_wait(step: Step, record: Record) -> str | None:
     """Return why a later run has to deploy the record, or None."""
     # In a first attempt, the commit was already checked when the record was opened or started.
     is_rerun = step.run.require_attempt().number > 1
-    if is_rerun and find_outdated_stacks(step, {record.stack: record.approval.ticked_at}):
+    if is_rerun and find_outdated_ticks(step, {record.stack: record.approval.ticked_at}):
         return OUTDATED
     return step.time_limit.check_time_to_deploy(step.stacks[record.stack])
 
@@ -182,6 +182,26 @@ def _deploy_and_record(step: Step, gate: Gate, issue: Issue) -> int:
 
 
 def _deploy(step: Step, gate: Gate) -> DeployResult:
+    row, preview_notes = _run_deploy(step, gate)
+    outcome = row.outcome or "failed"
+    refusal = gate.refusal or (_explain_refusal(step, row) if outcome == "refused" else "")
+
+    next_row = _report_and_preview_again(step, row, outcome, drift=gate.record.approval.drift)
+    if outcome == "deployed" and next_row is row:
+        next_row = _drop_preview_notes(row, preview_notes)
+    return DeployResult(
+        record=gate.record,
+        outcome=outcome,
+        row=_drop_terminal_notes(next_row, is_refused=bool(refusal)),
+        move_cause=_describe_move(step, row) if outcome == "moved" else "",
+        failure=_explain_failure(step, row) if outcome == "failed" else "",
+        refusal=refusal,
+        is_overtaken=gate.is_overtaken,
+    )
+
+
+def _run_deploy(step: Step, gate: Gate) -> tuple[Row, set[str]]:
+    """Return the row of the deploy, and the notes that its preview already had."""
     approval = gate.record.approval
     job, stack = step.job, step.stacks[approval.stack]
     # Another run may have deployed a source since this job read its outputs.
@@ -207,21 +227,7 @@ def _deploy(step: Step, gate: Gate) -> DeployResult:
             approved=approval.hash,
         )
     progress.end(stack, row)
-
-    outcome = row.outcome or "failed"
-    refusal = gate.refusal or (_explain_refusal(step, row) if outcome == "refused" else "")
-    next_row = _report_and_preview_again(step, row, outcome, drift=approval.drift)
-    if outcome == "deployed" and next_row is row:
-        next_row = _drop_preview_notes(row, preview_notes)
-    return DeployResult(
-        record=gate.record,
-        outcome=outcome,
-        row=_drop_terminal_notes(next_row, is_refused=bool(refusal)),
-        move_cause=_describe_move(step, row) if outcome == "moved" else "",
-        failure=_explain_failure(step, row) if outcome == "failed" else "",
-        refusal=refusal,
-        is_overtaken=gate.is_overtaken,
-    )
+    return row, preview_notes
 
 
 def _explain_refusal(step: Step, row: Row) -> str:

@@ -49,16 +49,10 @@ class Gate:
 
     def confirm(self, fresh: Row) -> str | None:
         """Return why the previewed row must not be deployed. Otherwise claim the record."""
-        try:
-            if self._ticked is None:
-                self.refusal = self._check_auto_deploy(fresh) or ""
-            else:
-                self.refusal = self._check_text(self._ticked, fresh) or self._check_rules() or ""
-        except DashboardError as error:
-            if self._ticked is None:
-                self.refusal = str(error)
-            else:
-                self.reason_to_wait = str(error)
+        if self._ticked is None:
+            self._judge_rule(fresh)
+        else:
+            self._judge_tick(self._ticked, fresh)
         if self.refusal or self.reason_to_wait:
             return f"Nothing was deployed. {self.refusal or self.reason_to_wait}"
 
@@ -95,22 +89,35 @@ class Gate:
             )
         self._is_claimed = True
 
+    def _judge_tick(self, ticked: TickedRow, fresh: Row) -> None:
+        """Check a tick. If GitHub can't confirm the rules, it waits for a later run."""
+        refusal = check_ticked_text(ticked.row, fresh, self._step.settings, ticked.body_size)
+        try:
+            self.refusal = refusal or self._check_rules() or ""
+        except DashboardError as error:
+            self.reason_to_wait = str(error)
+
+    def _judge_rule(self, fresh: Row) -> None:
+        """Check a record by rule. It never waits, so any error of GitHub refuses it."""
+        try:
+            self.refusal = self._check_auto_deploy(fresh) or ""
+        except DashboardError as error:
+            self.refusal = str(error)
+
     def _check_auto_deploy(self, fresh: Row) -> str | None:
-        """Return why the row must not go out by rule. Nothing that a job can write allows it."""
+        """Return why the row may not be deployed by rule. No job can forge what allows it."""
         step, stack = self._step, self.record.stack
         if not is_allowed_by_rule(fresh):
             return "`autoDeploy` does not allow what the deploy's own preview shows."
-        if has_failed_before(step, group_by_stack(read_records(step)).get(stack, ()), fresh.hash):
+        stack_records = group_by_stack(read_records(step)).get(stack, ())
+        if has_failed_before(step, stack_records, fresh.hash):
             return FAILED_BEFORE
 
         rules = read_current_rules(step)
-        if stack in rules.outdated or find_outdated_stacks(step, {stack: ""}):
+        if stack in rules.outdated or find_outdated_stacks(step, {stack}):
             self.is_overtaken = True
             return LATER_COMMIT
-        return rules.check_rule(step.stacks[stack])
-
-    def _check_text(self, ticked: TickedRow, fresh: Row) -> str | None:
-        return check_ticked_text(ticked.row, fresh, self._step.settings, ticked.body_size)
+        return rules.check_auto_deploy(step.stacks[stack])
 
     def _check_rules(self) -> str | None:
         """Return why the default branch forbids the deploy. Raise if a newer run has to decide."""

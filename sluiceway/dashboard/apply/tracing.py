@@ -10,7 +10,7 @@ branch's rules. It is traced to the push that this job runs for, and to the row 
 In the lists of edits, the newest comes first.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from sluiceway.dashboard.body import (
@@ -82,15 +82,13 @@ def trace_to_push(step: Step, issue: Issue, record: Record) -> None:
     Raises ``Untraced`` if it did not, and another ``DashboardError`` if GitHub can't tell.
     """
     attempt = step.run.require_attempt()
-    expected = Approval(record.stack, record.approval.hash, "", "", attempt, by_rule=True)
+    expected = Approval.for_rule(record.stack, record.approval.hash, attempt)
     if not may_deploy_by_rule(step) or record.approval != expected or record.sha != step.run.sha:
         raise Untraced(NO_RULE, "It is not from the first attempt of this push's run.")
 
     edits = get_cached_edits(step, issue)
     if not _follows_marked_row(edits, record):
-        edits, complete = read_edits(step, issue)
-        if not complete and not _follows_marked_row(edits, record):
-            edits, _ = read_edits(step, issue, MAX_EDITS)
+        edits = _read_edits_until(_follows_marked_row, step, issue, record)
 
     naming_index = _find_naming_edit(edits, record)
     if naming_index is None or not _follows_marked_row(edits, record):
@@ -117,7 +115,7 @@ def _load_edits(step: Step, issue: Issue, record: Record) -> list[IssueEdit]:
     """Return the edits back to the record's tick, after making sure that a row names the record."""
     edits = get_cached_edits(step, issue)
     if _find_naming_edit(edits, record) is None or not _includes_tick(edits, record):
-        edits = _read_back_to_tick(step, issue, record)
+        edits = _read_edits_until(_includes_tick, step, issue, record)
     if _find_naming_edit(edits, record) is not None:
         return edits
 
@@ -127,12 +125,18 @@ def _load_edits(step: Step, issue: Issue, record: Record) -> list[IssueEdit]:
 
     _require_matching_tick(record, edits)
     update_board(step, issue.number, name_record)
-    return _read_back_to_tick(step, issue, record)
+    return _read_edits_until(_includes_tick, step, issue, record)
 
 
-def _read_back_to_tick(step: Step, issue: Issue, record: Record) -> list[IssueEdit]:
+def _read_edits_until(
+    is_enough: Callable[[Sequence[IssueEdit], Record], bool],
+    step: Step,
+    issue: Issue,
+    record: Record,
+) -> list[IssueEdit]:
+    """Read the newest edits and, if those are not enough, as many as GitHub keeps."""
     edits, complete = read_edits(step, issue)
-    if not complete and not _includes_tick(edits, record):
+    if not complete and not is_enough(edits, record):
         edits, _ = read_edits(step, issue, MAX_EDITS)
     return edits
 

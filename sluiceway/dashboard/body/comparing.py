@@ -125,13 +125,11 @@ def _matches_edit_per_key(content: _RowContent, fresh: Row, settings: BodySettin
 
     The fresh row's edits may no longer say whether a key is added or removed, so that is ignored.
     """
-    edits = [edit for change in (*fresh.changes, *(fresh.drift or ())) for edit in change.edits]
+    edits = [edit for change in fresh.changes_and_drift for edit in change.edits]
     if all(edit.keys == (edit.path,) for edit in edits):
         return False
 
-    changes = tuple(map(_with_edit_per_key, fresh.changes))
-    drift = None if fresh.drift is None else tuple(map(_with_edit_per_key, fresh.drift))
-    forms = draw_all_forms(replace(fresh, changes=changes, drift=drift), settings, legacy=True)
+    forms = draw_all_forms(fresh.map_changes(_with_edit_per_key), settings, legacy=True)
 
     lines = [
         _EDIT_SIGN.sub("~ ", _DRIFT_WORD.sub("changed ", line)) for line in content.change_lines

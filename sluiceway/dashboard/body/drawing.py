@@ -36,7 +36,7 @@ from sluiceway.dashboard.body.rows import (
     get_failure_keys,
     utf16_length,
 )
-from sluiceway.dashboard.body.rule_lines import list_remarks
+from sluiceway.dashboard.body.rule_lines import list_rule_lines
 from sluiceway.model.notes import (
     BLOCKED,
     CLUSTER_NOT_TIED,
@@ -298,7 +298,7 @@ class _RowDrawer:
             "repair": int(self._has_box and row.refreshed and not view.drift),
             "blocked": row.blocked_by,
             "rule": self._rule_run,
-            "destroyed": int(row.state == "in-sync" and row.stack in self._settings.retiring),
+            "destroyed": int(row.state == "in-sync" and row.stack in self._settings.destroy_ids),
         }
         keys = {"stack": row.stack, "state": "skipped" if row.skipped else row.state}
         return keys | {key: str(value) for key, value in optional.items() if value}
@@ -328,7 +328,7 @@ class _RowDrawer:
             *self._list_destructive_changes(full=full),
             *self._list_failures(full=full),
             *self._explain_box(),
-            *list_remarks(self._row, self._settings, rule_run=self._rule_run, brief=is_brief),
+            *list_rule_lines(self._row, self._settings, rule_run=self._rule_run, brief=is_brief),
             *self._list_notes(only_count=is_brief),
         ]
 

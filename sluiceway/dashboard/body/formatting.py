@@ -35,7 +35,7 @@ class BodySettings:
     """The path of ``sluiceway.yaml`` in the repo. Empty if the project has none."""
     tickers: str | tuple[str, ...] | None = "write"
     """The lowest role that may tick, or a list of logins. None if it differs between stacks."""
-    retiring: frozenset[str] = frozenset()
+    destroy_ids: frozenset[str] = frozenset()
     """The stacks that have ``destroy``."""
 
     @property

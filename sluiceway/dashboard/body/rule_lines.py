@@ -1,4 +1,4 @@
-"""Words the lines of a row that say what keeps it from going out, or lets it go out by itself.
+"""Draws the lines of a row about ``destroy``, ``hold``, ``protect``, outputs and ``autoDeploy``.
 
 Each has a brief form without names, for a redacted or a shortened row.
 """
@@ -20,7 +20,9 @@ _BRIEF_BLOCKERS: dict[Blocker, str] = {
 }
 
 
-def list_remarks(row: Row, settings: BodySettings, *, rule_run: str, brief: bool) -> Iterator[str]:
+def list_rule_lines(
+    row: Row, settings: BodySettings, *, rule_run: str, brief: bool
+) -> Iterator[str]:
     """Yield the lines about a destroy, a blocker, awaited outputs and a deploy by rule."""
     if row.destroys and row.changes:
         yield "- **This destroys the stack** (`destroy`)."

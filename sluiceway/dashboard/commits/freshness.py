@@ -65,8 +65,7 @@ def find_touched_since(step: Step, sha: str) -> TouchedStacks | None:
         comparison = step.github.compare(sha, step.run.sha)
         files = comparison.files if comparison else None
         step.touched_stacks_cache[sha] = None if files is None else _match_files(step, files)
-    touched = step.touched_stacks_cache[sha]
-    return TouchedStacks(*touched) if touched else None
+    return step.touched_stacks_cache[sha]
 
 
 def is_superseded(step: Step, board: Board, stack: str, sha: str | None = None) -> bool:
@@ -122,17 +121,24 @@ def _is_after_scan(step: Step, sha: str, root: Root) -> bool:
     return sha == step.run.sha and is_later_run
 
 
-def find_outdated_stacks(step: Step, tick_times: Mapping[str, str]) -> set[str]:
-    """Return the ticked stacks that the default branch has changed since this checkout.
+def find_outdated_ticks(step: Step, tick_times: Mapping[str, str]) -> set[str]:
+    """Return the outdated stacks among those that were ticked at the given times.
 
-    This asks GitHub, because any job can rewrite the scanned commit in the issue. A tick that
-    triggered this run needs no check, since the run's commit was the newest at that time.
+    A tick that triggered this run needs no check, since the run's commit was the newest then.
     """
-    stacks = {
+    earlier_ticks = {
         stack
         for stack, ticked_at in tick_times.items()
         if not was_triggered_after_tick(step.run, ticked_at)
     }
+    return find_outdated_stacks(step, earlier_ticks)
+
+
+def find_outdated_stacks(step: Step, stacks: set[str]) -> set[str]:
+    """Return those of ``stacks`` that the default branch has changed since this checkout.
+
+    This asks GitHub, because any job can rewrite the scanned commit in the issue.
+    """
     if not stacks or not step.run.sha or _is_branch_tip(step, step.run.sha):
         return set()
 

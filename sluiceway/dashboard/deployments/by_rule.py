@@ -46,8 +46,9 @@ def find_pushed_stacks(step: Step, board: Board) -> frozenset[str]:
         return frozenset()
 
     scanned_sha = board.root.scan_sha if board.root else ""
+    previous_sha = str(step.run.payload.get("before"))
     pushed: set[str] = set()
-    for sha in sorted({str(step.run.payload.get("before")), scanned_sha} - {step.run.sha}):
+    for sha in sorted({previous_sha, scanned_sha} - {step.run.sha}):
         if _COMMIT.fullmatch(sha) and (touched := find_touched_since(step, sha)):
             pushed |= touched.stacks
     return frozenset(stack for stack in pushed if step.stacks[stack].rules.auto_deploy)
@@ -72,6 +73,6 @@ def has_failed_before(step: Step, records: Iterable[Record], diff_hash: str | No
 
 
 def _has_died(step: Step, record: Record) -> bool:
-    """Check whether another run had to end the record. Only all its statuses together tell."""
+    """Check whether another run had to end the record. This needs all of its statuses."""
     complete = read_record(step, record.id)
     return complete is None or Attempt.from_url(complete.log_url) != complete.owner

@@ -69,6 +69,10 @@ class Approval:
     """True if ``autoDeploy`` approves the row. ``ticker`` and ``ticked_at`` are then empty."""
 
     @classmethod
+    def for_rule(cls, stack: str, diff_hash: str, attempt: Attempt) -> Self:
+        return cls(stack, diff_hash, ticker="", ticked_at="", attempt=attempt, by_rule=True)
+
+    @classmethod
     def from_deployment(cls, deployment: Deployment) -> Self | None:
         """Return None if the deployment is not Sluiceway's, or if its payload is malformed."""
         payload = deployment.payload
@@ -105,7 +109,7 @@ class Approval:
 
     @property
     def tick_id(self) -> TickId:
-        """A deploy by rule has no tick. Its run takes that place."""
+        """Identifies the approval. One by rule has no tick, so its run identifies it."""
         origin = f"run {self.attempt.run}" if self.by_rule else self.ticked_at
         return TickId(self.stack, self.hash, origin)
 

@@ -16,21 +16,20 @@ from sluiceway.config.reading import read_other_version
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import AccountKind, Role
 from sluiceway.dashboard.workflow.step import Step
-from sluiceway.model.stacks import Rules as StackRules
-from sluiceway.model.stacks import Stack
+from sluiceway.model.stacks import Rules, Stack
 from sluiceway.model.text import make_visible
 
 
 @dataclass(frozen=True, slots=True)
-class Rules:
-    """The rules for the stacks of a checkout."""
+class DeployRules:
+    """What one version of ``sluiceway.yaml`` allows for the stacks of the checkout."""
 
     deploys: bool
     read_only: bool
     redact: bool
     tickers: dict[str, Tickers]
     """Who may deploy each stack. Stacks that have been removed or ignored since are missing."""
-    stack_rules: dict[str, StackRules]
+    stack_rules: dict[str, Rules]
     """The ``hold``, ``protect`` and ``autoDeploy`` of the same stacks."""
     outdated: frozenset[str] = frozenset()
     """Stacks with a changed ``environment``, ``dependsOn``, ``protect`` or ``destroy``.
@@ -50,8 +49,8 @@ class Rules:
             return "The stack is on hold." if self.redact else f"On hold: {hold.rstrip('. ')}."
         return None
 
-    def check_rule(self, stack: Stack) -> str | None:
-        """Return why a row that the checkout's ``autoDeploy`` allows must not go out, or None."""
+    def check_auto_deploy(self, stack: Stack) -> str | None:
+        """Return why the checkout's ``autoDeploy`` must not deploy the stack, or None."""
         if refusal := self.check_stack(stack.id):
             return refusal
         rule = self.stack_rules[stack.id].auto_deploy
@@ -63,7 +62,7 @@ class Rules:
 class TickerCheck:
     """Checks users against the rules, and asks GitHub for each user's role only once."""
 
-    def __init__(self, step: Step, rules: Rules) -> None:
+    def __init__(self, step: Step, rules: DeployRules) -> None:
         self._rules = rules
         self._get_permission = cache(step.github.get_permission)
 
@@ -86,9 +85,9 @@ class TickerCheck:
         return None
 
 
-def get_checkout_rules(step: Step) -> Rules:
+def get_checkout_rules(step: Step) -> DeployRules:
     """Return the rules of the job's checkout. They can refuse a deploy, but never allow one."""
-    return Rules(
+    return DeployRules(
         deploys=step.config.deploys,
         read_only=step.config.dashboard.read_only,
         redact=step.config.dashboard.redact,
@@ -97,7 +96,7 @@ def get_checkout_rules(step: Step) -> Rules:
     )
 
 
-def read_current_rules(step: Step) -> Rules:
+def read_current_rules(step: Step) -> DeployRules:
     """Read the rules from the default branch. Raises ``DashboardError`` if that is not possible."""
     checkout_file = step.config.file
     # The checkout's own file name comes first, which usually saves a request.
@@ -125,7 +124,7 @@ def _may_have_been_removed(step: Step, name: str) -> bool:
     return posixpath.join(step.directory, name) in comparison.files
 
 
-def _parse_rules(step: Step, name: str, content: bytes) -> Rules:
+def _parse_rules(step: Step, name: str, content: bytes) -> DeployRules:
     config = read_other_version(name, content, step.context.project.root)
     if config is None:
         raise DashboardError(
@@ -134,21 +133,22 @@ def _parse_rules(step: Step, name: str, content: bytes) -> Rules:
         )
 
     entries = _match_entries(step, config)
-    stack_rules = {
-        stack: entry.stack.rules if entry else config.rules for stack, entry in entries.items()
-    }
+    tickers, stack_rules = {}, {}
+    for stack, entry in entries.items():
+        tickers[stack] = entry.tickers if entry else config.tickers
+        stack_rules[stack] = entry.stack.rules if entry else config.rules
+    outdated = _find_reconfigured_stacks(step, config.entries)
+    outdated |= _find_changed_protections(step, stack_rules)
+
     # The checkout must allow deploys too. Otherwise it draws rows without boxes, and can't compare
     # them with the ticked row.
-    return Rules(
+    return DeployRules(
         deploys=config.deploys and step.config.deploys,
         read_only=config.dashboard.read_only or step.config.dashboard.read_only,
         redact=config.dashboard.redact or step.config.dashboard.redact,
-        tickers={
-            stack: entry.tickers if entry else config.tickers for stack, entry in entries.items()
-        },
+        tickers=tickers,
         stack_rules=stack_rules,
-        outdated=_find_reconfigured_stacks(step, config.entries)
-        | _find_changed_protections(step, stack_rules),
+        outdated=outdated,
     )
 
 
@@ -167,8 +167,8 @@ def _match_entries(step: Step, config: Config) -> dict[str, Entry | None]:
     return entries
 
 
-def _find_changed_protections(step: Step, stack_rules: dict[str, StackRules]) -> frozenset[str]:
-    """Return the stacks that only a checkout with the new ``protect`` can judge."""
+def _find_changed_protections(step: Step, stack_rules: dict[str, Rules]) -> frozenset[str]:
+    """Return the stacks whose ``protect`` or ``unprotect`` differs from the checkout's."""
     changed = set()
     for stack, new in stack_rules.items():
         old = step.stacks[stack].rules

@@ -1,8 +1,8 @@
 """``dashboard.notify``: comments on new drift and new failures, since an edit notifies nobody.
 
-The body lists a short key for each thing that has been announced, and drops it when the thing is
-over. Rows can't keep those keys: a row that is deploying, or whose preview failed, says nothing
-about drift.
+So that nothing is announced twice, the body stores a short key for each drifted field and each
+failure until that is fixed. Rows can't store those keys, because a row that is deploying, or whose
+preview failed, says nothing about drift.
 """
 
 import zlib
@@ -48,13 +48,11 @@ class Notifier:
         prefix = _checksum(row.stack)
         old_keys = {key for key in board.notified if key.startswith(prefix)}
         known = {key.removeprefix(prefix) for key in old_keys}
-        current = self._observe_preview(row, known) | self._observe_drift(row, known)
-
-        drawn_row = board.rows.get(row.stack)
-        if deploy_failure and _DEPLOY_FAILED not in known:
-            self._add_news(row, _DEPLOY_FAILED, f"The deploy failed. {deploy_failure}")
-        if deploy_failure or (_DEPLOY_FAILED in known and drawn_row and drawn_row.failed):
-            current.add(_DEPLOY_FAILED)
+        current = (
+            self._observe_preview(row, known)
+            | self._observe_drift(row, known)
+            | self._observe_deploy(board, row, known, deploy_failure)
+        )
         new_keys = {prefix + key for key in current}
         return replace(board, notified=(board.notified - old_keys) | new_keys)
 
@@ -75,7 +73,10 @@ class Notifier:
         except DashboardError as error:
             self._step.report_error(f"{error} No comment announces the new drift or failures.")
 
+    # Each of these adds what is new, and returns the keys of its kind that the stack has now.
+
     def _observe_preview(self, row: Row, known: set[str]) -> set[str]:
+        # Such a row replaces a preview that no run could make, so it changes nothing.
         if isinstance(row.reason, PublicReason):
             return known & {_PREVIEW_FAILED}
         reason = row.reason or row.drift_reason
@@ -104,6 +105,15 @@ class Notifier:
 
         share = max(1, _MAX_DRIFT_KEYS // len(self._step.stacks))
         return fields if len(fields) <= share else {f"{_DRIFT_COUNT}{len(fields)}"}
+
+    def _observe_deploy(self, board: Board, row: Row, known: set[str], failure: str) -> set[str]:
+        if failure:
+            if _DEPLOY_FAILED not in known:
+                self._add_news(row, _DEPLOY_FAILED, f"The deploy failed. {failure}")
+            return {_DEPLOY_FAILED}
+
+        drawn_row = board.rows.get(row.stack)
+        return known & {_DEPLOY_FAILED} if drawn_row and drawn_row.failed else set()
 
     def _add_news(self, row: Row, kind: str, sentence: str) -> None:
         self._news.setdefault(row.stack, {})[kind] = sentence

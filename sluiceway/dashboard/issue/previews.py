@@ -1,7 +1,6 @@
 """Draws the row of a fresh preview together with what the stack's records say about it."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from sluiceway.dashboard.body import DashboardRow, FailedDeploy, draw_row
 from sluiceway.dashboard.deployments.by_rule import (
@@ -52,7 +51,7 @@ def draw_preview(
 
 
 def _explain_box(row: Row, reason: str) -> Row:
-    return replace(row, notes=(*row.notes, Note(f"{reason} It needs a tick.", NEEDS_APPROVAL)))
+    return row.with_notes(Note(f"{reason} It needs a tick.", NEEDS_APPROVAL))
 
 
 def _get_changes_url(step: Step, records: Sequence[Record]) -> str:

@@ -125,12 +125,7 @@ class _Forecaster:
 
         touched = self._find_touched_stacks()
         all_own_rows, inherited_rows = self._preview_both_sides(self._choose_stacks(touched))
-        unpreviewed = {row.stack: entry for row in all_own_rows if (entry := _find_obstacle(row))}
-        own_rows = [row for row in all_own_rows if row.stack not in unpreviewed]
-        for entry in unpreviewed.values():
-            if entry.source:
-                message = f"{entry.stack} is not previewed: this job can't read {entry.source}."
-                log.write(make_visible(message))
+        own_rows, unreadable, not_set_up = self._set_aside_unpreviewed(all_own_rows)
         if own_rows:
             own_rows = report_rows(self._context, own_rows, "pr-preview")
         if inherited_rows:
@@ -140,14 +135,12 @@ class _Forecaster:
         merged_ids = {stack.id for stack in merged.stacks}
         removed = [stack_id for stack_id in self._old_stacks if stack_id not in merged_ids]
         excluded = self._list_excluded(touched)
-        readers = [entry for entry in unpreviewed.values() if entry.source]
-        excluded += [entry for entry in readers if entry.stack in touched.stacks]
+        excluded += [entry for entry in unreadable if entry.stack in touched.stacks]
         listed_stacks = [*removed, *(entry.stack for entry in excluded)]
         if not own_rows and not self._is_any_wanted(listed_stacks):
             log.write("The pull request changes nothing that would be deployed.")
             return empty
 
-        not_set_up = [entry for entry in unpreviewed.values() if not entry.source]
         return replace(
             empty,
             rows=tuple(own_rows),
@@ -175,6 +168,26 @@ class _Forecaster:
         if self._config_files & self._checkout.changed_files:
             return stacks
         return [stack for stack in stacks if stack.id in touched.stacks]
+
+    def _set_aside_unpreviewed(
+        self, rows: Sequence[Row]
+    ) -> tuple[list[Row], list[Unpreviewed], list[Unpreviewed]]:
+        """Separate the failures that say nothing about the pull request.
+
+        Return the other rows, the stacks with unreadable sources, and those that are not set up.
+        """
+        other_rows, unreadable, not_set_up = [], [], []
+        for row in rows:
+            if row.skipped:
+                not_set_up.append(Unpreviewed(row.stack, row.tool, "set-up"))
+            elif row.reason is not None and row.reason.id == SOURCE_UNREADABLE:
+                source = row.reason.names["stack"]
+                unreadable.append(Unpreviewed(row.stack, row.tool, "outputs", source))
+                message = f"{row.stack} is not previewed: this job can't read {source}."
+                self._context.log.write(make_visible(message))
+            else:
+                other_rows.append(row)
+        return other_rows, unreadable, not_set_up
 
     def _list_excluded(self, touched: TouchedStacks) -> list[Unpreviewed]:
         stacks = [stack for stack in self._merged.stacks if stack.id in touched.stacks]
@@ -242,17 +255,8 @@ class _Forecaster:
         return {row.stack: SidePreview(row, seals.get(row.stack, NO_SEALS)) for row in rows}
 
 
-def _find_obstacle(row: Row) -> Unpreviewed | None:
-    """Return why a failed preview says nothing about the pull request, or None."""
-    if row.skipped:
-        return Unpreviewed(row.stack, row.tool, "set-up")
-    if row.reason is not None and row.reason.id == SOURCE_UNREADABLE:
-        return Unpreviewed(row.stack, row.tool, "outputs", source=row.reason.names["stack"])
-    return None
-
-
 def _hold_back_dependents(project: Project, previews: dict[str, SidePreview]) -> None:
-    """Take back ``auto_deploy`` from the rows that would wait for a stack which needs a tick."""
+    """Clear ``auto_deploy`` on the rows that would wait for a stack which needs a tick."""
     graph = DependencyGraph(project.stacks)
     stuck_stacks = {
         stack_id
@@ -263,7 +267,7 @@ def _hold_back_dependents(project: Project, previews: dict[str, SidePreview]) ->
         row = preview.row
         if row.auto_deploy and (blockers := stuck_stacks & graph.all_prerequisites(stack_id)):
             text = f"This row needs an approval: it depends on {', '.join(sorted(blockers))}."
-            row = replace(row, auto_deploy=False, notes=(*row.notes, Note(text, NEEDS_APPROVAL)))
+            row = replace(row, auto_deploy=False).with_notes(Note(text, NEEDS_APPROVAL))
             previews[stack_id] = replace(preview, row=row)
 
 

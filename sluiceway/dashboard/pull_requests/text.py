@@ -83,7 +83,7 @@ def format_comment(forecast: Forecast, settings: BodySettings, head: str, run_ur
     paragraphs = [TITLE, _describe_counts(forecast), *_describe_deletes(forecast.rows)]
     time, commit = settings.format_time(forecast.done), settings.link_to_commit(head)
     origin = f"Previewed {time} at commit {commit} ({format_link('full preview', run_url)})."
-    by_rule = [row.stack for row in forecast.rows if _goes_out_on_merge(row)]
+    by_rule = [row.stack for row in forecast.rows if _is_deployed_on_merge(row)]
     if settings.has_boxes and not by_rule:
         origin += " After the merge, a tick on the dashboard deploys it."
     paragraphs.append(origin)
@@ -120,7 +120,9 @@ def _list_items(forecast: Forecast, settings: BodySettings, run_url: str) -> Ite
     for row in sort_by_code_unit(forecast.rows, key=lambda row: row.stack):
         section = _choose_section(row)
         preview_url = run_url if section is _Section.FAILED else ""
-        name = _format_name(row.stack, is_new=row.stack in added, by_rule=_goes_out_on_merge(row))
+        name = _format_name(
+            row.stack, is_new=row.stack in added, by_rule=_is_deployed_on_merge(row)
+        )
         drawn = _draw_plain_row(row, settings, preview_url=preview_url, labelled_name=name)
         yield _Item(section, drawn.texts[0], drawn)
 
@@ -156,8 +158,8 @@ def _format_name(stack: str, *, is_new: bool = False, by_rule: bool = False) -> 
     return f"{name} (new stack)" if is_new else name
 
 
-def _goes_out_on_merge(row: Row) -> bool:
-    """Check the verdict of the merged ``sluiceway.yaml``, whose rules the push will obey."""
+def _is_deployed_on_merge(row: Row) -> bool:
+    """Check whether the ``autoDeploy`` of the merged ``sluiceway.yaml`` allows the row."""
     return bool(row.auto_deploy and row.changes)
 
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from sluiceway.dashboard.body import Board, Tick
 from sluiceway.dashboard.commits.freshness import (
     OUTDATED,
-    find_outdated_stacks,
+    find_outdated_ticks,
     find_unscanned_stacks,
 )
 from sluiceway.dashboard.deployments.records import (
@@ -26,7 +26,7 @@ from sluiceway.dashboard.deployments.records import (
     open_record,
     set_status,
 )
-from sluiceway.dashboard.deployments.rules import Rules
+from sluiceway.dashboard.deployments.rules import DeployRules
 from sluiceway.dashboard.errors import GitHubError
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.resolve.review import Refusal
@@ -82,13 +82,13 @@ class Batch:
                 self.adopted.append(record)
 
     def open_records(
-        self, approvals: Sequence[Approval], rules: Rules, limit: int, over_limit_notice: str
+        self, approvals: Sequence[Approval], rules: DeployRules, limit: int, over_limit_notice: str
     ) -> None:
         """Open up to ``limit`` records, but no more than the rate limit allows to finish."""
         step = self._step
         unscanned = find_unscanned_stacks(step, self._board) if approvals else set()
         tick_times = {approval.stack: approval.ticked_at for approval in approvals}
-        outdated = find_outdated_stacks(step, tick_times) | rules.outdated
+        outdated = find_outdated_ticks(step, tick_times) | rules.outdated
 
         # This is counted only once, because a deploy's cost already includes opening its record.
         running = sum(not record.is_waiting for record in self._open_records.values())

@@ -60,6 +60,8 @@ def list_marked_rows(step: Step, board: Board) -> list[DashboardRow]:
 
 
 class _Opener:
+    """Opens the records of marked rows, and notes why a row needs a tick instead."""
+
     def __init__(self, step: Step, board: Board) -> None:
         self._step = step
         self._board = board
@@ -73,38 +75,33 @@ class _Opener:
 
     def open_records(self, rows: list[DashboardRow], limit: int) -> None:
         step = self._step
-        tried_stacks = {
-            record.stack
-            for record in self._records
-            if record.approval.by_rule and record.approval.attempt == self._attempt
-        }
-        taken_stacks = tried_stacks.union(self._locked_stacks)
-        rows = [row for row in rows if row.stack not in taken_stacks]
+        skipped_stacks = self._list_tried_stacks().union(self._locked_stacks)
+        rows = [row for row in rows if row.stack not in skipped_stacks]
         # Dependencies come first, so that a note on one is known for its dependents.
         rows.sort(key=lambda row: len(step.get_dependencies(row.stack)))
 
         rules = read_current_rules(step)
-        outdated = find_outdated_stacks(step, {row.stack: "" for row in rows}) | rules.outdated
+        outdated = find_outdated_stacks(step, {row.stack for row in rows}) | rules.outdated
         affordable = count_affordable_deploys(step, running=len(self._locked_stacks))
 
         for row in rows:
             awaited = self._list_undeployed_dependencies(row.stack)
             if row.stack in outdated:
                 self._decline(row, LATER_COMMIT)
-            elif refusal := rules.check_rule(step.stacks[row.stack]):
+            elif refusal := rules.check_auto_deploy(step.stacks[row.stack]):
                 self._decline(row, refusal)
             elif stuck := [stack for stack in awaited if not self._is_under_way(stack)]:
-                self._decline(
-                    row, f"It depends on {', '.join(stuck)}, which must be deployed first."
-                )
+                names = ", ".join(stuck)
+                self._decline(row, f"It depends on {names}, which must be deployed first.")
             elif awaited or len(self.batch.opened) >= limit:
+                # The row stays marked, for a later call.
                 continue
             elif self.batch.check_time_limit(row.stack):
                 self._decline(row, _OUT_OF_TIME)
             elif len(self.batch.opened) == affordable:
                 self._decline(row, _RATE_LIMITED)
             else:
-                approval = Approval(row.stack, row.hash or "", "", "", self._attempt, by_rule=True)
+                approval = Approval.for_rule(row.stack, row.hash or "", self._attempt)
                 self.batch.queue(approval, dependencies=())
 
     def draw(self, board: Board) -> Board:
@@ -121,6 +118,14 @@ class _Opener:
     def _decline(self, row: DashboardRow, reason: str) -> None:
         self.notes[row.stack] = f"Not deployed by rule, so it needs a tick. {reason}"
 
+    def _list_tried_stacks(self) -> set[str]:
+        """Return the stacks for which this attempt has already opened a record by rule."""
+        return {
+            record.stack
+            for record in self._records
+            if record.approval.by_rule and record.approval.attempt == self._attempt
+        }
+
     def _list_undeployed_dependencies(self, stack: str) -> list[str]:
         undeployed = []
         for dependency in self._step.get_dependencies(stack):
@@ -130,7 +135,7 @@ class _Opener:
         return undeployed
 
     def _is_under_way(self, stack: str) -> bool:
-        """Check whether a dependency may still be deployed without anybody's help."""
+        """Check whether a dependency may still be deployed without a further tick."""
         row = self._board.rows.get(stack)
         if row is None:
             return False

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from sluiceway.dashboard.body import Tick
 from sluiceway.dashboard.deployments.records import Approval, Record, TickId
-from sluiceway.dashboard.deployments.rules import Rules, TickerCheck
+from sluiceway.dashboard.deployments.rules import DeployRules, TickerCheck
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.text import make_visible
 
@@ -23,7 +23,7 @@ class Refusal:
 
 
 def review_ticks(
-    step: Step, rules: Rules, ticks: Iterable[Tick], records: Collection[Record]
+    step: Step, rules: DeployRules, ticks: Iterable[Tick], records: Collection[Record]
 ) -> tuple[list[Approval], list[Refusal]]:
     """Return the valid ticks with dependencies first, and the refused ones. Nothing is written."""
     reviewer = _Reviewer(step, rules, records)
@@ -42,7 +42,7 @@ def review_ticks(
 
 
 class _Reviewer:
-    def __init__(self, step: Step, rules: Rules, records: Collection[Record]) -> None:
+    def __init__(self, step: Step, rules: DeployRules, records: Collection[Record]) -> None:
         self._step = step
         self._rules = rules
         self._records = records

@@ -89,11 +89,12 @@ def scan(step: Step, drift: bool | None = None, *, only_urgent: bool = False) ->
         # A deploy that ended just before our write may not show in its row, only in its record.
         records = read_records(step)
         deployed = {record.stack for record in records.values() if ended_meanwhile(record)}
-        overtaken = deployed.intersection(stack_ids) | _find_overtaken_rows(written, records)
-        readers = find_readers(deployed, step.stacks.values()).intersection(stack_ids)
         for stack_id in deployed:
             step.job.outputs.forget(stack_id)
-        stack_ids = sorted_unique(step.stacks.keys() & (overtaken | readers))
+
+        affected = deployed | find_readers(deployed, step.stacks.values())
+        outdated = affected.intersection(stack_ids) | _find_overtaken_rows(written, records)
+        stack_ids = sorted_unique(step.stacks.keys() & outdated)
         if not stack_ids:
             break
     return ScanResult(all_rows.values(), board)

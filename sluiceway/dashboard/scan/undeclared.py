@@ -1,4 +1,4 @@
-"""Keeps a line for each stack that was deployed and has lost its entry. Absence destroys nothing."""
+"""Lists the stacks that were deployed and have lost their entry, since their objects still exist."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

@@ -16,7 +16,10 @@ from sluiceway.runs.job import Job
 
 
 def create_job(context: CommandContext, get_run: Callable[[], WorkflowRun]) -> Job:
-    """Return a job that has values if ``scan.values`` asks for them and the run is private."""
+    """Return a job that has values if ``scan.values`` asks for them and the run is private.
+
+    ``get_run`` may send a request, so it is only called if values are wanted.
+    """
     setting = context.project.config.scan.values
     if not setting or not context.args.github or context.args.no_summary:
         return context.job()
@@ -45,7 +48,7 @@ def report_rows(
 
 
 def _add_new_notes(full_row: Row, reported: Row) -> Row:
-    """Carry over the notes of a report, which knows of objects that several stacks share."""
+    """Give the row with values the notes that ``report`` added about shared objects."""
     if not full_row.has_values:
         return reported
     common_notes = without_values(full_row).notes

@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 
 from sluiceway.commands.context import CommandContext
 from sluiceway.commands.github_run import WorkflowRun
+from sluiceway.commands.touched_stacks import TouchedStacks
 from sluiceway.config import Config
 from sluiceway.config.model import Tickers
 from sluiceway.dashboard.body import BodySettings
@@ -51,9 +52,7 @@ class Step:
     """The ids of the records that this step has left for a later run."""
     current_stacks_cache: dict[tuple[str, str], frozenset[str] | None] = field(default_factory=dict)
     """The results of ``freshness.find_still_current_stacks``, by both commits."""
-    touched_stacks_cache: dict[str, tuple[set[str], str | None] | None] = field(
-        default_factory=dict
-    )
+    touched_stacks_cache: dict[str, TouchedStacks | None] = field(default_factory=dict)
     """The results of ``freshness.find_touched_since``, by the earlier commit."""
     _notices: set[str] = field(default_factory=set, init=False)
 
@@ -89,7 +88,7 @@ class Step:
     @cached_property
     def job(self) -> Job:
         """One job for the whole step, so that each tool's version is checked only once."""
-        return create_job(self.context, self._read_visibility).for_deploys(self.parallel)
+        return create_job(self.context, self._refresh_run).for_deploys(self.parallel)
 
     @cached_property
     def settings(self) -> BodySettings:
@@ -105,12 +104,8 @@ class Step:
             in_sync_section=dashboard.in_sync_section,
             file=posixpath.join(self.directory, self.config.file) if self.config.file else "",
             tickers=ticker_rules.pop() if len(ticker_rules) == 1 else None,
-            retiring=frozenset(stack.id for stack in self.stacks.values() if stack.destroy),
+            destroy_ids=frozenset(stack.id for stack in self.stacks.values() if stack.destroy),
         )
-
-    def _read_visibility(self) -> WorkflowRun:
-        """Return the run with today's visibility. The event of a re-run may be a month old."""
-        return replace(self.run, visibility=self.github.get_repository().visibility)
 
     def get_tickers(self, stack: str) -> Tickers:
         """Return who may deploy a stack according to the checkout: a lowest role, or logins."""
@@ -147,6 +142,10 @@ class Step:
         # Only ticks need the edit history, and a read-only dashboard has none.
         if not self.config.dashboard.read_only:
             self.report_error(str(error))
+
+    def _refresh_run(self) -> WorkflowRun:
+        """Return the run with the repo's current visibility. A re-run's event may be a month old."""
+        return replace(self.run, visibility=self.github.get_repository().visibility)
 
 
 def get_bot(github: GitHub) -> Actor:

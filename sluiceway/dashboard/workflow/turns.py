@@ -1,4 +1,4 @@
-"""Lets concurrent deploys take turns at everything but their tools."""
+"""Serialises the threads of concurrent deploys, except while their tools run."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -8,7 +8,8 @@ from threading import Lock, local
 class Turns:
     """A lock for the step's state and its GitHub client, neither of which is thread-safe.
 
-    Code that runs outside of :meth:`take` has no other threads to fear, and needs no turn.
+    A deploy's thread holds it with :meth:`take`, and releases it with :meth:`give_way` while its tool
+    runs. Without concurrent deploys, no code needs to take it.
     """
 
     def __init__(self) -> None:
@@ -26,7 +27,7 @@ class Turns:
 
     @contextmanager
     def give_way(self) -> Iterator[None]:
-        """Let other threads have turns during the block, if this thread has one."""
+        """Release the lock during the block, if this thread holds it."""
         if not getattr(self._thread, "has_turn", False):
             yield
             return
