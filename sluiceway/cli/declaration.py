@@ -54,8 +54,8 @@ class _Command(TyperCommand):
 
 app = typer.Typer(
     cls=_SectionedGroup,
-    help="Preview kubectl, Helm, OpenTofu, Terraform and Pulumi stacks, find drift, and deploy "
-    "what was approved.",
+    help="Preview kubectl, Helm, OpenTofu, Terraform, Terragrunt and Pulumi stacks, find drift, "
+    "and deploy what was approved.",
     epilog="Run `sluiceway COMMAND --help` for a command's options and examples.",
     rich_markup_mode=None,
     pretty_exceptions_enable=False,

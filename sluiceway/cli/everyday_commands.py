@@ -54,7 +54,7 @@ ChangedSince = Annotated[
 ]
 Values = Annotated[
     bool,
-    typer.Option("--values", help="Show all values that are not secret. The hash is the same."),
+    typer.Option("--values", help="Show all values that are not secret. This changes no hash."),
 ]
 Parallel = Annotated[
     int, typer.Option(min=1, metavar="N", help="How many independent stacks to deploy at once.")
@@ -208,7 +208,7 @@ def deploy(  # noqa: PLR0913 - each parameter is an option
     output: "Output",
     stacks: DeployedStacks = None,
     *,
-    all_stacks: Annotated[bool, typer.Option("--all", help="Take every stack.")] = False,
+    all_stacks: Annotated[bool, typer.Option("--all", help="Deploy all stacks.")] = False,
     target: Targets = None,
     changed_since: ChangedSince = None,
     hash: Annotated[  # noqa: A002 - the option's name

@@ -51,7 +51,7 @@ from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.rows import Row
 from sluiceway.runs.dependencies import find_readers
 
-DIED_DURING_DEPLOY = "The run ended without a result: how far the deploy came can't be told."
+DIED_DURING_DEPLOY = "The run ended without a result: it is not known how far the deploy got."
 DIED_BEFORE_DEPLOY = "The run ended before the deploy began. Nothing was deployed."
 _RULE_NEVER_WAITS = "Only the run that opens a record by rule deploys it. Nothing was deployed."
 

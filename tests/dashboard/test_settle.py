@@ -25,7 +25,7 @@ def test_a_job_that_died_in_the_middle_of_a_deploy_gets_its_result(world: World,
     with world.workflow("schedule"):
         outcome = world.command("settle")
     assert (outcome.code, world.records("web"), world.states["web"]) == (0, ["error"], "preview-failed")
-    assert "how far the deploy came can't be told" in world.row("web").text()
+    assert "it is not known how far the deploy got" in world.row("web").text()
     assert world.job("schedule").code == 0
     assert world.states["web"] == "in-sync"
 

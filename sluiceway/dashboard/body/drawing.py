@@ -63,7 +63,7 @@ _MAX_NAMED_DEPENDENCIES = 3
 _NOTE_GISTS = {
     VALUES_NOT_COVERED: "A tick does not cover values.",
     CLUSTER_NOT_TIED: "A tick is tied to no cluster.",
-    NEEDS_APPROVAL: "It does not go out by rule.",
+    NEEDS_APPROVAL: "It is not deployed by rule.",
 }
 """These notes say what a tick guarantees or why one is needed, so their gist always stays."""
 

@@ -67,7 +67,7 @@ def _split_changes(row: Row, merged: SidePreview, base: SidePreview) -> Attribut
     # No tick would follow the merge, so this is the last chance to review the waiting changes.
     if row.auto_deploy and inherited_changes:
         count = format_count(len(inherited_changes), "change")
-        note = f"includes {count} of the default branch, which would go out with the merge"
+        note = f"includes {count} of the default branch, which the merge would deploy too"
         return Attribution(replace(row, notes=(note, *row.notes)))
 
     # Notes that both sides have go with the inherited changes, if there are any.

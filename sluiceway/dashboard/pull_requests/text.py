@@ -154,7 +154,7 @@ def _draw_plain_row(
 def _format_name(stack: str, *, is_new: bool = False, by_rule: bool = False) -> str:
     name = f"**{code_span(stack)}**"
     if by_rule:
-        return f"{name} (goes out on merge)"
+        return f"{name} (deployed on merge)"
     return f"{name} (new stack)" if is_new else name
 
 

@@ -235,7 +235,7 @@ def test_the_comment_says_what_waits_what_is_blocked_and_what_goes_out_on_merge(
     text = text_of(forecast)
 
     assert (outcome.code, forecast.anyway) == (0, ()), outcome.log
-    assert re.findall(r"`(\w+)`\*\* \(goes out on merge\)", text) == ["net"]
+    assert re.findall(r"`(\w+)`\*\* \(deployed on merge\)", text) == ["net"]
     for part in (
         "Merging deploys 1 stack by rule",
         "includes 1 change of",
