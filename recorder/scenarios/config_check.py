@@ -41,7 +41,7 @@ def _describe_stacks(discovered: Discovered) -> list[dict[str, Any]]:
     for stack, document in zip(discovered.stacks, documents, strict=True):
         if stack.implied_source_ids:
             document["readsOutputsOf"] = list(stack.implied_source_ids)
-        if stack.id in discovered.open_dependency_ids:
+        if stack.id in discovered.ids_with_unknown_dependencies:
             document["hasOpenDependencies"] = True
     return documents
 

@@ -72,10 +72,7 @@ class Masker:
         base64_fragments: set[str] = set()
         maybe_secrets: set[str] = set()
         for value in values:
-            is_too_short = len(value.strip()) < MIN_MASKED_LENGTH
-            if isinstance(value, HiddenValue) or (
-                is_too_short and not isinstance(value, MaybeSecret)
-            ):
+            if _is_unsearched_secret(value):
                 self._unsearched_secrets.add(str(value))
 
             if isinstance(value, MaybeSecret):
@@ -125,26 +122,23 @@ class Masker:
 
     def find_gaps(self, text: str) -> list[Gap]:
         """Return a gap for each occurrence of a known value."""
-        spans = [*self._find_secrets(text), *self._find_maybe_secrets(text)]
+        spans = [*self.find_secrets(text), *self._find_maybe_secrets(text)]
         return [Gap(start, end) for start, end in spans]
 
     def contains_secret(self, text: str) -> bool:
         """Check for a known value, ignoring each :class:`MaybeSecret`."""
-        return any(self._find_secrets(text))
+        return any(self.find_secrets(text))
 
     def mask_secrets(self, text: str) -> str:
         """Replace the known values with ``***``, ignoring each :class:`MaybeSecret`."""
-        return apply_gaps(text, [Gap(start, end) for start, end in self._find_secrets(text)])
-
-    def find_secrets(self, text: str) -> Iterator[_Span]:
-        """Yield the start and end of each known value, ignoring each :class:`MaybeSecret`."""
-        return self._find_secrets(text)
+        return apply_gaps(text, [Gap(start, end) for start, end in self.find_secrets(text)])
 
     def list_unsearched_secrets(self) -> set[str]:
         """Return what :meth:`find_secrets` misses: short secrets and each :class:`HiddenValue`."""
         return self._unsearched_secrets.copy()
 
-    def _find_secrets(self, text: str, decodings: int = _MAX_PERCENT_DECODINGS) -> Iterator[_Span]:
+    def find_secrets(self, text: str, decodings: int = _MAX_PERCENT_DECODINGS) -> Iterator[_Span]:
+        """Yield the start and end of each known value, ignoring each :class:`MaybeSecret`."""
         yield from self._secrets.find_spans(text)
         yield from _widen_to_base64_runs(text, self._base64_fragments.find_spans(text))
 
@@ -155,7 +149,7 @@ class Masker:
         if decodings and "%" in text and _PERCENT_ENCODED.search(text):
             for variant in {text, text.replace("+", " ")}:
                 decoded, offsets = _percent_decode(variant)
-                for start, end in self._find_secrets(decoded, decodings - 1):
+                for start, end in self.find_secrets(decoded, decodings - 1):
                     yield offsets[start], offsets[end]
 
     def _find_maybe_secrets(self, text: str) -> Iterator[_Span]:
@@ -179,6 +173,12 @@ def mask_url_credentials(text: str) -> str:
     One slash after the scheme counts too: kustomize first treats a URL as a path, and prints that.
     """
     return _URL_CREDENTIALS.sub(r"\1***", text) if ":/" in text else text
+
+
+def _is_unsearched_secret(value: str) -> bool:
+    if isinstance(value, MaybeSecret):
+        return isinstance(value, HiddenValue)
+    return len(value.strip()) < MIN_MASKED_LENGTH
 
 
 def _drop_parts_of_words(text: str, spans: list[_Span]) -> Iterator[_Span]:

@@ -18,8 +18,8 @@ from sluiceway.processes.protocol import Command
 SEAL_KEY = "SLUICEWAY_SEAL_KEY"
 """The variable with the user's own key for the digests of approved values."""
 
-_OWN_SECRETS = ("INPUT_*", SEAL_KEY)
-"""Variables that no tool may see. The inputs of the GitHub action include its token."""
+_ACTION_INPUT_PREFIX = "INPUT_"
+"""No tool may see the inputs of the GitHub action, which include its token."""
 
 _PATH_VARIABLES = frozenset(
     """
@@ -66,7 +66,7 @@ def tool_environment(
     Paths in ``environ`` are relative to the working directory, and those in ``extra`` to ``root``.
     A path that exists only in the stack's ``directory`` stays relative.
     """
-    inherited = _drop_variables(environ, _OWN_SECRETS)
+    inherited = {name: value for name, value in environ.items() if not is_own_secret(name)}
     return {
         **make_paths_absolute(inherited, _CURRENT_DIRECTORY, directory),
         **make_paths_absolute(extra, root, directory),
@@ -75,7 +75,7 @@ def tool_environment(
 
 def is_own_secret(name: str) -> bool:
     """Check whether a variable is one that Sluiceway keeps from all tools."""
-    return not _drop_variables({name: ""}, _OWN_SECRETS)
+    return name == SEAL_KEY or name.startswith(_ACTION_INPUT_PREFIX)
 
 
 def command_environment(environment: Mapping[str, str], command: Command) -> dict[str, str]:

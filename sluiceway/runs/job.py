@@ -43,6 +43,15 @@ Settings = Mapping[str, SettingValue]
 NO_SETTINGS: Settings = MappingProxyType({})
 _MIN_REQUESTS_PER_STACK = 2
 
+_INTERRUPTED = Reason(
+    "preparation-failed", "The run was interrupted before this stack was looked at", "Try again."
+)
+_SOURCE_LEFT_OUT = Reason(
+    "preparation-failed",
+    "That stack is left out of this job",
+    "Preview both stacks in a job that may run their tools.",
+)
+
 
 @dataclass(frozen=True)
 class Job:
@@ -234,8 +243,7 @@ class Job:
         """Prepare the stack if necessary, and return why its tool can't run now, or None."""
         self.ensure_prepared((stack,))
         if self.is_interrupted():
-            what = "The run was interrupted before this stack was looked at"
-            return Failure(Reason("preparation-failed", what, "Try again."))
+            return Failure(_INTERRUPTED)
         return self._preparation_failures[stack.id]
 
     def ensure_prepared(self, stacks: Sequence[Stack]) -> None:
@@ -333,9 +341,7 @@ class Job:
     def _read_outputs_from_state(self, stack_id: str) -> Outputs | Failure:
         source = self.stacks_by_id.get(stack_id)
         if source is None or not self.may_read_outputs(source):
-            what = "That stack is left out of this job"
-            next_step = "Preview both stacks in a job that may run their tools."
-            return Failure(Reason("preparation-failed", what, next_step))
+            return Failure(_SOURCE_LEFT_OUT)
         blocker = self.find_blocker(source)
         if blocker is not None:
             return blocker
