@@ -43,10 +43,13 @@ def list_tools(
         list[str] | None, typer.Argument(help="Tools, such as helm or helm=4.2.0. Default: all.")
     ] = None,
     output_format: Annotated[
-        Format, typer.Option("--format", help="How to print it.")
+        Format, typer.Option("--format", help="The format of the output.")
     ] = Format.text,
     install: Annotated[
-        bool, typer.Option("--install", help="Install missing tools from conda-forge, or build.")
+        bool,
+        typer.Option(
+            "--install", help="Install missing tools from conda-forge, or else build them."
+        ),
     ] = False,
     build: Annotated[
         bool, typer.Option("--build", help="Build missing tools with Go. May take an hour.")
@@ -85,7 +88,7 @@ def up(
         ClusterKind, typer.Option(help="Containers made by kind, or local processes.")
     ] = "local",
 ) -> None:
-    """Start clusters that run until 'down', and print how to use running_cluster."""
+    """Start clusters that run until 'down', and print the KUBECONFIG of each."""
     with _exit_on_cluster_error(), scenarios.exit_on_usage_error():
         minors = (
             minor
@@ -105,7 +108,7 @@ def status() -> None:
         for running_cluster in detached.list_clusters():
             stopped = detached.find_stopped(running_cluster)
             state = f"not running: {', '.join(stopped)}" if stopped else "running"
-            version = running_cluster.server_version or "not finished"
+            version = running_cluster.server_version or "not ready"
             typer.echo(f"{running_cluster.name}  {version}  {state}  {running_cluster.kubeconfig}")
 
 

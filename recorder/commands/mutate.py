@@ -46,7 +46,7 @@ def mutate(  # noqa: PLR0913 - options of the command line
         float, typer.Option(min=0, max=100, help="Exit with 1 below this percentage.")
     ] = 0,
     output_format: Annotated[
-        Format, typer.Option("--format", help="How to print it.")
+        Format, typer.Option("--format", help="The format of the output.")
     ] = Format.text,
     home: Home = Path(),
 ) -> None:
