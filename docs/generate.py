@@ -109,7 +109,9 @@ def _type(key: dict[str, Any]) -> str:
     if "minimum" in key:
         return f"{key['minimum']} to {key['maximum']}"
     if key.get("type") == "array":
-        return "list" if {"$ref", "oneOf", "if"} & key["items"].keys() else f"list of {_type(key['items'])}s"
+        if {"$ref", "oneOf", "if", "enum"} & key["items"].keys():
+            return "list"
+        return f"list of {_type(key['items'])}s"
     return {"string": "string", "boolean": "boolean"}.get(key.get("type", ""), "mapping")
 
 
