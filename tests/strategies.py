@@ -4,6 +4,7 @@ A strategy is a function from a ``random.Random`` to a value. :func:`for_all` fe
 which is fast and repeatable; under ``-m slow`` Hypothesis rolls the dice, tries far more, and shrinks what fails.
 """
 
+from math import ceil
 from random import Random
 from typing import get_args
 
@@ -51,19 +52,27 @@ HOSTILE = (
 _ODD = "ab01 -_.:/@#`*[]<>&|~!$%\\\"'\x00\x07\t\r\n\x1b\x85\x9b\xa0\u200b\u2028\u202e\u2066\ufeff\ufffe\ud800\udc80é😀"
 
 
-def for_all(*strategies, examples=20):
-    """Run a test with a value of each strategy: on ``examples`` seeds, and under ``-m slow`` on five times as many."""
+def for_all(*strategies, examples=20, plain_examples=None):
+    """Run a test with one value from each strategy.
+
+    ``-m slow`` runs it on ``examples`` seeds, and on five times as many examples from Hypothesis.
+    The plain run has only the first ``plain_examples`` seeds, by default a third.
+    """
 
     def decorate(check):
-        def once(dice):
+        def run_once(dice):
             check(*(strategy(dice) for strategy in strategies))
+
+        def run_seeds(count):
+            _each(lambda seed: run_once(Random(seed)), [(seed,) for seed in range(count)])  # noqa: S311 - no secret
 
         @pytest.mark.parametrize("run", ["seeded", pytest.param("hypothesis", marks=pytest.mark.slow)])
         def test(run):
             if run == "hypothesis":
-                _explore(once, 5 * examples)
+                run_seeds(examples)
+                _explore(run_once, 5 * examples)
             else:
-                _each(lambda seed: once(Random(seed)), [(seed,) for seed in range(examples)])  # noqa: S311 - no secret
+                run_seeds(plain_examples or ceil(examples / 3))
 
         return test
 
@@ -74,7 +83,14 @@ def for_each(cases):
     """Run a test with each case of a long table, as one item: a tuple is its arguments, anything else the only one."""
     table = [case if isinstance(case, tuple) else (case,) for case in cases]
     assert table
-    return lambda check: lambda: _each(check, table)
+
+    def decorate(check):
+        def test():
+            _each(check, table)
+
+        return test
+
+    return decorate
 
 
 def _each(check, table):
@@ -119,6 +135,11 @@ def one_of(*choices):
         return choice(dice) if callable(choice) else choice
 
     return strategy
+
+
+def sampled_from(choices):
+    """Draw one of ``choices`` as it is, even if it is a function."""
+    return lambda dice: dice.choice(choices)
 
 
 def some(strategy, most, least=0):

@@ -1,14 +1,9 @@
-import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
-
 from sluiceway.config.document import Node, Position
 from sluiceway.config.variables import Budget, Reference, Substitution, parse_template
+from tests.strategies import between, flags, for_all, one_of, some, text_of
 
-pytestmark = pytest.mark.slow
-
-TEXTS = st.text("${}ab_- \n", max_size=12)
-NAMES = st.sampled_from(["a", "b", "a-b_1"])
+TEXTS = text_of("${}ab_- \n", 12)
+NAMES = one_of("a", "b", "a-b_1")
 
 
 def write_template(pieces):
@@ -25,8 +20,7 @@ def substitute(text, value):
     return result.data
 
 
-@settings(max_examples=50)
-@given(TEXTS)
+@for_all(TEXTS, examples=50)
 def test_any_text_is_refused_or_parsed_without_loss(text):
     try:
         pieces = parse_template(text)
@@ -36,21 +30,18 @@ def test_any_text_is_refused_or_parsed_without_loss(text):
         assert write_template(pieces) == text
 
 
-@settings(max_examples=50)
-@given(TEXTS)
+@for_all(TEXTS, examples=50)
 def test_escaped_text_arrives_as_it_is(text):
     assert substitute(write_template([text]), "unused") == text
 
 
-@settings(max_examples=50)
-@given(st.lists(NAMES, max_size=4), st.text("ab {}", max_size=3))
+@for_all(some(NAMES, 4), text_of("ab {}", 3), examples=50)
 def test_every_reference_is_found_in_order(names, separator):
     pieces = parse_template(separator.join(f"${{{name}}}" for name in names))
-    assert [piece.name for piece in pieces if isinstance(piece, Reference)] == names
+    assert [piece.name for piece in pieces if isinstance(piece, Reference)] == list(names)
 
 
-@settings(max_examples=50)
-@given(TEXTS | st.integers() | st.booleans())
+@for_all(one_of(TEXTS, between(-(2**70), 2**70), flags), examples=50)
 def test_value_is_never_expanded_again_and_alone_keeps_its_type(value):
     assert repr(substitute("${a}", value)) == repr(value)
     assert substitute("<${a}${a}>", value) == f"<{value}{value}>"

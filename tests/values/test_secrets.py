@@ -4,13 +4,12 @@ from urllib.parse import quote
 
 import pytest
 import yaml
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from sluiceway.job_log.masking import HiddenValue, Masker, MaybeSecret
 from sluiceway.model.paths import ItemName
 from sluiceway.model.sides import MISSING, UNKNOWN, FieldSides, Sensitive, Unordered
 from sluiceway.values.names import is_secret_name
+from tests.strategies import builds, for_all, one_of, sampled_from, some, text_of
 from tests.values.rows import create, object_lines, render_all, show, update, with_values
 
 SECRET = "Zq7-hunter"  # noqa: S105 - a canary
@@ -175,6 +174,7 @@ YESTERDAY = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("before", "after"), YESTERDAY.values(), ids=YESTERDAY)
 def test_the_secret_of_yesterday_is_hidden(before, after) -> None:
     assert_hidden(with_values(update(FieldSides(("x",), before, after)), known=[SECRET]), OLD, SECRET)
@@ -221,8 +221,8 @@ def test_a_long_repetitive_secret_is_masked_in_linear_time() -> None:
 
 # The core is in every spelling of the secret but base64, which has a check of its own.
 CORE = "Zq7Kw9Xv"
-SECRETS = st.builds("{}{}{}".format, st.text("a \"'\\/é<$", max_size=3), st.just(CORE), st.text("b \"'&:#", max_size=3))
-WRAPPERS = st.sampled_from(
+SECRETS = builds("{}{}{}".format, text_of("a \"'\\/é<$", 3), one_of(CORE), text_of("b \"'&:#", 3))
+WRAPPERS = sampled_from(
     [
         lambda value: {"key": value, "other": 1},
         lambda value: ["a", value],
@@ -230,7 +230,7 @@ WRAPPERS = st.sampled_from(
         lambda value: [{"name": "A", "value": value}],
     ]
 )
-SPELLINGS = st.sampled_from(
+SPELLINGS = sampled_from(
     [
         str,
         quote,
@@ -244,9 +244,12 @@ SPELLINGS = st.sampled_from(
         lambda text: [{"name": text}],
     ]
 )
+SOURCES = one_of("known", "side", "input")
+OTHER_SIDES = one_of(MISSING, None, "plain", "first\nlast\n", '{"a": []}', "a: {b: 1}\n", [], {"key": "v"})
 
 
-def check_no_secret_survives(secret, source, spell, wrappers, other) -> None:
+@for_all(SECRETS, SOURCES, SPELLINGS, some(WRAPPERS, 3), OTHER_SIDES, examples=100, plain_examples=10)
+def test_no_secret_survives(secret, source, spell, wrappers, other) -> None:
     value = spell(secret)
     for wrap in wrappers:
         value = wrap(value)
@@ -261,20 +264,3 @@ def check_no_secret_survives(secret, source, spell, wrappers, other) -> None:
         inputs=[{"db": {"password": secret}}] if source == "input" else [],
     )
     assert_hidden(row, CORE[:5], CORE[-5:], encode(secret)[:10], encode(f"user:{secret}")[8:16])
-
-
-ARGUMENTS = (
-    SECRETS,
-    st.sampled_from(["known", "side", "input"]),
-    SPELLINGS,
-    st.lists(WRAPPERS, max_size=3),
-    st.sampled_from([MISSING, None, "plain", "first\nlast\n", '{"a": []}', "a: {b: 1}\n", [], {"key": "v"}]),
-)
-test_no_secret_survives = settings(max_examples=5, deadline=None)(given(*ARGUMENTS)(check_no_secret_survives))
-
-
-@pytest.mark.slow
-@settings(max_examples=500, deadline=None)
-@given(*ARGUMENTS)
-def test_no_secret_survives_in_many_examples(secret, source, spell, wrappers, other) -> None:
-    check_no_secret_survives(secret, source, spell, wrappers, other)

@@ -108,7 +108,7 @@ def test_pasted_path_is_ignored_or_shows_its_value(dice: Random) -> None:
     )
 
 
-@for_all(text_of('a0.*[]"\\/ =', 14), examples=200)
+@for_all(text_of('a0.*[]"\\/ =', 14), examples=200, plain_examples=200)
 def test_any_string_is_parsed_or_refused(text: str) -> None:
     ShowValues([text])("a[0].b")
     try:
