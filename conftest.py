@@ -69,12 +69,35 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> object:
     return SharingReplays(config, log)
 
 
+def pytest_plugin_registered(plugin: Any) -> None:
+    """Keep a worker from sending the four of its six messages per test that a row of dots does not need.
+
+    They cost more than most tests do.
+    """
+    if type(plugin).__name__ != "WorkerInteractor" or not hasattr(plugin, "sendevent"):
+        return
+    option = plugin.config.option
+    if option.verbose > 0 or getattr(option, "xmlpath", None) or option.durations is not None:
+        return
+    send_event = plugin.sendevent
+
+    def send_if_needed(name: str, **arguments: Any) -> None:
+        is_routine_report = name == "testreport" and arguments["data"].get("is_routine")
+        if name not in ("logstart", "logfinish") and not is_routine_report:
+            send_event(name, **arguments)
+
+    plugin.sendevent = send_if_needed
+
+
 @pytest.hookimpl(wrapper=True, tryfirst=True)
-def pytest_report_to_serializable(config: pytest.Config) -> Generator[None, Any, Any]:
+def pytest_report_to_serializable(config: pytest.Config, report: pytest.TestReport) -> Generator[None, Any, Any]:
     """Let a worker send each report as one value: xdist encodes and decodes every field in Python."""
     fields = yield
+    if not hasattr(config, "workerinput"):
+        return fields
+    is_routine = report.passed and report.when in ("setup", "teardown")
     try:
-        return {"packed": marshal.dumps(fields)} if hasattr(config, "workerinput") else fields
+        return {"packed": marshal.dumps(fields), "is_routine": is_routine}
     except ValueError:  # a field of a type that marshal does not know
         return fields
 
@@ -83,4 +106,5 @@ def pytest_report_to_serializable(config: pytest.Config) -> Generator[None, Any,
 def pytest_report_from_serializable(data: dict[str, Any]) -> None:
     """Unpack a worker's report in place, before pytest's own hook reads it."""
     if "packed" in data:
+        del data["is_routine"]
         data.update(marshal.loads(data.pop("packed")))  # noqa: S302 - from our own worker
