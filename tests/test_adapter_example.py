@@ -74,6 +74,7 @@ def files(directory: Path) -> dict[str, bytes]:
     }
 
 
+@pytest.mark.slow
 def test_its_scenarios_are_replayed_without_the_tool(installed: dict[str, str]) -> None:
     environment = {**installed, "PATH": "/nowhere"}
     done = run(environment, EXAMPLE, "pytest", "-q", "-p", "no:cacheprovider")

@@ -113,6 +113,7 @@ def test_help_lists_everyday_commands_apart_from_those_for_github(capsys: pytest
         assert "..." not in section
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", COMMANDS)
 def test_help_of_every_command_has_an_example(name: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run([name, "-h"]) == 0

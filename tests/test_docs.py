@@ -231,6 +231,7 @@ def configurations() -> Iterator[tuple[str, Any]]:
                 yield named(path), yaml.safe_load(block)
 
 
+@pytest.mark.slow
 def test_every_configuration_that_is_shown_is_a_right_one() -> None:
     validator = Draft202012Validator(json_schema())
     shown = list(configurations())
@@ -271,6 +272,7 @@ def test_the_design_index_links_to_every_design_page() -> None:
     assert set(_LINK.findall(prose(DESIGN_INDEX))) == {path.name for path in DESIGN_PAGES}
 
 
+@pytest.mark.slow
 def test_every_page_that_the_code_names_is_there() -> None:
     paths = [path for folder in ("sluiceway", "recorder", "benchmarks") for path in (ROOT / folder).rglob("*.py")]
     code = "\n".join(path.read_text(encoding="utf-8") for path in paths)

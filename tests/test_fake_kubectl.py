@@ -94,6 +94,7 @@ BROKEN: dict[str, Callable[[Machine], None]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", BROKEN)
 def test_one_that_can_not_be_started(machine: Machine, how: str) -> None:
     BROKEN[how](machine)
@@ -104,6 +105,7 @@ def test_one_that_can_not_be_started(machine: Machine, how: str) -> None:
     assert "Install kubectl" in reason["text"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "script",
     [
@@ -127,6 +129,7 @@ def test_one_that_says_no_version(machine: Machine, script: str) -> None:
     assert "v1.34.0 or newer" in reason["text"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", ["v1.33.9", "v1.9.0", "v0.99.0", "v1.34.0-rc.1", "v1.33.11-eks-1234567"])
 def test_one_that_is_too_old(machine: Machine, version: str) -> None:
     machine.is_said(version=f"""echo '{{"clientVersion": {{"gitVersion": "{version}"}}}}'""")
@@ -136,6 +139,7 @@ def test_one_that_is_too_old(machine: Machine, version: str) -> None:
     assert (reason["kind"], reason["names"]) == ("tool-too-old", {"found": version, "needed": "v1.34.0"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", ["v1.34.0", "v1.35.2-eks-1234567", "v1.34.0+k3s1", "v1.100.0", "v2.0.0", "1.40.1"])
 def test_one_that_is_new_enough(machine: Machine, version: str) -> None:
     machine.is_said(version=f"""echo '{{"clientVersion": {{"gitVersion": "{version}"}}}}'""")
@@ -181,6 +185,7 @@ def test_a_diff_that_can_not_be_read_is_never_in_sync(machine: Machine, diff: st
     assert "hash" not in row
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("script", "code"), [("exit 1", 1), ("exit 2", 2), (f"echo {CANARY}; exit 2", 2), ("kill -9 $$", -9)]
 )
@@ -192,6 +197,7 @@ def test_a_diff_that_fails_is_never_in_sync(machine: Machine, script: str, code:
     assert (reason["kind"], reason["exitCode"]) == ("tool-error", code)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "get", [f"echo {CANARY}", "echo '[]'", "echo '{}'", """echo '{"items": [1]}'""", "printf '{'", "printf '\\377'"]
 )
@@ -201,6 +207,7 @@ def test_live_objects_that_can_not_be_read_are_never_in_sync(machine: Machine, g
     assert machine.preview()["reason"]["kind"] == "unreadable-output"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("verb", ["version", "diff", "get"])
 def test_more_than_is_kept_is_never_read(machine: Machine, verb: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(protocol, "STDOUT_LIMIT_MIB", 1)  # of the buffer alone
@@ -253,6 +260,7 @@ def test_what_it_says_reaches_the_log_and_nothing_else(machine: Machine) -> None
     assert "\033" not in err
 
 
+@pytest.mark.slow
 def test_an_apply_that_ends_well_and_says_nothing_of_an_object(machine: Machine) -> None:
     text = "diff -N a b\n--- a\n+++ b\n@@ -0,0 +1,3 @@\n" + "".join(f"+{line}\n" for line in HEAD)
     machine.is_said(
@@ -268,6 +276,7 @@ def test_an_apply_that_ends_well_and_says_nothing_of_an_object(machine: Machine)
     assert row["done"] == {"applied": [], "deleted": []}
 
 
+@pytest.mark.slow
 def test_an_inventory_that_no_config_map_holds_is_refused_before_anything_is_sent(
     machine: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:

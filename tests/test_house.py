@@ -68,15 +68,18 @@ def test_the_rooms_are_all_there_is() -> None:
     assert found - ignored - {".git"} == ROOMS
 
 
+@pytest.mark.slow
 def test_no_file_names_a_place_of_one_machine() -> None:
     assert HOMES.search("see /" + "root/x")
     assert holding(HOMES, files()) == []
 
 
+@pytest.mark.slow
 def test_no_file_names_the_host_of_a_registry() -> None:
     assert holding(HOSTS, files()) == []
 
 
+@pytest.mark.slow
 def test_no_canary_stands_where_people_read() -> None:
     shown = tuple(path for path in files() if {"snapshots", "__snapshots__"} & set(path.parts))
     written = tuple(path for path in files() if path.is_relative_to(ROOT / "docs") or path.parent == ROOT)
@@ -85,6 +88,7 @@ def test_no_canary_stands_where_people_read() -> None:
     assert holding(CANARY, tuple(path for path in files() if path.is_relative_to(ROOT / "examples")))
 
 
+@pytest.mark.slow
 def test_no_module_is_too_long_to_be_read() -> None:
     modules = [path for path in files() if path.suffix == ".py" and not path.is_relative_to(ROOT / "tests")]
 

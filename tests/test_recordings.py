@@ -358,6 +358,7 @@ def test_a_replay_is_a_runner(builder: RecordingBuilder) -> None:
         assert runner.start(builder.command(replay, "tool")).wait().exit_code == 0
 
 
+@pytest.mark.slow
 def test_import_loads_no_heavy_module() -> None:
     heavy = "typer rich pydantic asyncio concurrent.futures difflib importlib.metadata"
     code = f"import sys, sluiceway.recordings; print([name for name in {heavy.split()} if name in sys.modules])"

@@ -59,6 +59,7 @@ def test_each_stop_shows_its_command_and_output(tour: Tour) -> None:
     assert "No tool ran, and nothing changed." in typed[-2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", list(DemoCommand))
 def test_tour_can_be_limited_to_one_command(tour: Tour, command: DemoCommand) -> None:
     ended = tour(command)
@@ -105,6 +106,7 @@ def test_unexpected_exit_code_fails_the_tour(program: Program, tour: Tour) -> No
     assert tour(DemoCommand.PREVIEW).code == 0
 
 
+@pytest.mark.slow
 def test_a_stop_may_show_a_failure(program: Program, tour: Tour, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(demo, "TOUR", (Stop(DemoCommand.PREVIEW, "one", "first", "It fails.", "web", Exit.FAILED),))
     program.adapter.previews = {"web": CONFLICT}

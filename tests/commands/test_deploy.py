@@ -26,6 +26,7 @@ def test_approved_stack_is_deployed(program: Program) -> None:
     assert lines[1:] == ["  applied ConfigMap/shop/args"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("typed", ["web/", "./web", "./web/"])
 @pytest.mark.parametrize("before", ["", "web=", "web/="])
 def test_stack_name_may_be_spelled_as_a_shell_completes_it(program: Program, typed: str, before: str) -> None:
@@ -110,6 +111,7 @@ def test_yes_at_the_prompt_deploys(program: Program, terminal: Terminal) -> None
     assert done.startswith("DEPLOYED  web")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", ["n\n", "\n", "yes please\n", "\x04", "Yn\n"])
 def test_any_other_answer_declines(program: Program, terminal: Terminal, answer: str) -> None:
     terminal.types(answer)

@@ -78,6 +78,7 @@ def test_full_disk_is_reported(program, arguments):
     assert "Traceback" not in ended.err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("arguments", [["preview", "-q"], ["stacks"], ["schema"]])
 def test_closed_pipe_prints_no_message(program, arguments):
     ended = writing_to(closed_pipe(), program, *arguments)

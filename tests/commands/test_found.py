@@ -43,6 +43,7 @@ def test_failure_counts_only_if_the_stack_was_requested(program, pulumi, text, c
     assert exit_codes == codes
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["preview", "drift", "diff", "deploy"])
 def test_naming_a_found_stack_requests_it(program, pulumi, command):
     pulumi.version = MISSING

@@ -209,6 +209,7 @@ def test_pushes_to_the_default_branch_are_scanned(tmp_path: Path) -> None:
     assert (tmp_path / WORKFLOW).read_text("utf-8") == workflow_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "pattern"),
     [("no", "no"), ("1.0", "1.0"), ("a+b", "a\\+b"), ("!a", "\\!a"), ("größe", "größe"), ("a#b,c]", "a#b,c\\]")],
@@ -292,6 +293,7 @@ def test_jobs_get_minimal_permissions() -> None:
     assert all(step["with"] == {"persist-credentials": False} for job in jobs.values() for step in job["steps"][:1])
 
 
+@pytest.mark.slow
 def test_job_sets_up_each_tool_and_the_cluster_once(tmp_path: Path) -> None:
     def written() -> tuple[list[str], str]:
         printed = io.StringIO()

@@ -30,6 +30,7 @@ def private_files(program):
     return [path for path in (program.root.parent / "tmp").rglob("*") if path.is_file()]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
 def test_interrupted_preview_stops_the_tool_and_cleans_up(program, number):
     program.adapter.previews = {"web": interrupting(number)}

@@ -1,6 +1,8 @@
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from recorder import store
 from sluiceway.recordings import load_recording
 from tests.commands.conftest import Program
@@ -9,11 +11,13 @@ from tests.recorded import recorded
 RECORDED = Path(__file__).parents[2] / "recordings" / "helm"
 
 
+@pytest.mark.slow
 def test_faulty_helm_is_warned_of_once(program: Program) -> None:
     ended = program("deploy", "charts/web", "--hash=0000000000000000", f"--replay={RECORDED}/v3.18.0/deploy")
     assert (ended.err.count("treats the number 0"), "number 0" in ended.out) == (1, False)
 
 
+@pytest.mark.slow
 def test_job_log_is_explained_outside_of_github(program: Program) -> None:
     failed, fine = (program("preview", "--replay", recorded(f"helm/{name}")) for name in ("program-error", "update"))
     assert failed.err.endswith('see the lines above that begin with "charts/web |".\n')

@@ -60,6 +60,7 @@ def test_markdown(program: Program) -> None:
     assert ended.out.startswith("### `web`: pending\n\n1 update\n\n- update `ConfigMap/shop/settings`\n")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("previews", "arguments", "code"),
     [
@@ -87,6 +88,7 @@ def test_drift_includes_the_preview_under_one_hash(program: Program) -> None:
     assert f"--hash {row['hash']} --repair-drift" in program("drift", "web").out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("drift_result", "arguments", "code"),
     [

@@ -24,7 +24,7 @@ SPELLINGS = re.compile(
     )
 )
 FORMS = ("text", "json", "markdown", "html", "junit")
-SAMPLE = {"changed-secret", "drift-and-change", "masked-values", "mixed"}
+SAMPLE = {"drift-and-change", "masked-values"}
 """The scenarios that go through the command line in a plain run. It searches the reports of all others too, in
 ``tests/recorder/test_recordings.py``."""
 

@@ -90,6 +90,7 @@ def test_a_failed_drift_check_is_an_annotation_too(program: Program) -> None:
     assert "::error::web: fake exited with an error (2). Its words are in the log.\n" in program("drift").err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("workspace", "arguments", "file"),
     [

@@ -10,6 +10,7 @@ from tests.commands.conftest import Program
 SCHEMAS = Path(__file__).parents[2] / "schema"
 
 
+@pytest.mark.slow
 def test_config_schema(program: Program) -> None:
     ended = program("schema")
     assert ended.code == 0

@@ -307,6 +307,7 @@ def test_random_input_never_raises(tmp_path, rounds):
             ), data
 
 
+@pytest.mark.slow
 def test_id_collisions_are_always_reported(load):
     rng = Random(1)  # noqa: S311 - no secret
     paths, names = ["a", "b", "a:x", "./a", "a/"], ["", "name: x", "name: y", "id: a", "id: 'a:x'", "id: b, name: y"]

@@ -17,6 +17,7 @@ COMMITTED = Path(__file__).parents[2] / "schema/sluiceway.schema.json"
 SCHEMA = json_schema()
 
 
+@pytest.mark.slow
 def test_schema_is_valid() -> None:
     Draft202012Validator.check_schema(SCHEMA)
     assert SCHEMA["$schema"] == "https://json-schema.org/draft/2020-12/schema"

@@ -1,5 +1,7 @@
 """What one job asks GitHub for again, and that it costs nothing where nothing has changed."""
 
+import pytest
+
 from tests.dashboard.github.standin import InProcess, over_http
 from tests.dashboard.github.standin.server import Exchange
 from tests.dashboard.world import World
@@ -13,6 +15,7 @@ def exchanged(world: World, event: str) -> list[Exchange]:
     return world.server.exchanges[before:]
 
 
+@pytest.mark.slow
 def test_a_job_in_a_quiet_repo_pays_for_no_read_twice(world: World) -> None:
     world.cluster.stacks["web"].code = 1
     exchanged(world, "workflow_dispatch")

@@ -30,6 +30,7 @@ def _needing(cluster: Cluster, other: str) -> Callable[[Workplace], tuple[Change
     return preview
 
 
+@pytest.mark.slow
 def test_what_waited_for_a_deploy_is_previewed_when_it_is_out(world: World, ada: Person) -> None:
     ada.tick(1, "**`net`**")
     outcome = world.after_edit()

@@ -15,6 +15,7 @@ def pulumi(world, monkeypatch):
     return FindingAdapter().install(monkeypatch)
 
 
+@pytest.mark.slow
 def test_stacks_that_nobody_asked_for_leave_all_as_it_was(world, pulumi):
     pulumi.version = MISSING
     outcome = world.job("schedule")
@@ -25,6 +26,7 @@ def test_stacks_that_nobody_asked_for_leave_all_as_it_was(world, pulumi):
     assert world.previewed_for("web/all.yaml", "base/shared.yaml") == {"db", "net", "web"}
 
 
+@pytest.mark.slow
 def test_only_some_of_many_skipped_stacks_get_a_row(world, pulumi):
     pulumi.version = MISSING
     lay_out(world.root, pulumi_project("samples", *map(str, range(MAX_SKIPPED_ROWS))))
@@ -34,6 +36,7 @@ def test_only_some_of_many_skipped_stacks_get_a_row(world, pulumi):
         assert world.command("resolve").outputs["rescan"] == ""
 
 
+@pytest.mark.slow
 def test_removed_row_of_a_discovered_stack_is_restored(world, pulumi, ada):
     pulumi.version = MISSING
     world.job("schedule")

@@ -110,6 +110,7 @@ def test_a_deploy_that_the_adapter_refuses_is_recorded_with_its_reason(world: Wo
     assert CONFLICT.reason.what in world.dashboard.comments[-1].body
 
 
+@pytest.mark.slow
 def test_a_deployed_stack_that_lost_its_entry_keeps_a_line(world: World, ada: Person) -> None:
     world.first_scan("net", "web")
     ada.tick(1, "**`web`**")

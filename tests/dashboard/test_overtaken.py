@@ -46,6 +46,7 @@ def overtaken(world: World, by: Callable[[], None]) -> None:
         world.command("scan", "schedule")
 
 
+@pytest.mark.slow
 def test_a_stack_that_came_since_keeps_its_row_and_its_tick(world: World, ada: Person) -> None:
     world.first_scan()
 
@@ -188,6 +189,7 @@ def test_a_success_that_turned_inactive_during_the_shards_is_an_old_one(
     assert (world.row("web").state, world.row("web").hash) == ("pending", world.cluster.hash("web"))
 
 
+@pytest.mark.slow
 def test_what_a_run_that_died_deployed_during_the_shards_is_not_as_they_saw_it(
     world: World, ada: Person, rows: Path
 ) -> None:

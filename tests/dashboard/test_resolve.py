@@ -267,6 +267,7 @@ def test_a_dashboard_with_as_many_comments_as_github_takes_works(world: World, s
     assert "The comment would have been: web: tom has no write access" in outcome.log
 
 
+@pytest.mark.slow
 def test_a_locked_dashboard_works_and_the_log_has_its_comments(world: World, ada: Person) -> None:
     """Who may write may comment there, but not a workflow."""
     eve, issue = world.server.person("eve", "triage"), world.issue()

@@ -15,6 +15,7 @@ def die(_stack: str = "") -> None:
     raise Died
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("more", ["", "dashboard: {redact: true}\n"], ids=["", "redacted"])
 def test_a_job_that_died_in_the_middle_of_a_deploy_gets_its_result(world: World, more: str) -> None:
     world.declare(more)
@@ -65,6 +66,7 @@ def test_a_row_whose_record_succeeded_is_drawn_from_it(world: World) -> None:
     assert (world.states["web"], [one.ticker for one in world.board.recent]) == ("in-sync", ["ada"])
 
 
+@pytest.mark.slow
 def test_the_row_of_a_killed_deploy_keeps_saying_why(world: World) -> None:
     def die(_stack: str) -> None:
         raise Died

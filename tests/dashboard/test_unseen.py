@@ -19,6 +19,7 @@ def deployed(world: World) -> list[str]:
     return [deploy.stack for deploy in world.cluster.deploys]
 
 
+@pytest.mark.slow
 def test_a_tick_waits_for_the_scan_of_a_commit_that_touches_its_stack(world: World, ada: Person) -> None:
     world.push("web")  # with [skip ci]
     ada.tick(1, "**`web`**")
@@ -33,6 +34,7 @@ def test_a_tick_waits_for_the_scan_of_a_commit_that_touches_its_stack(world: Wor
     assert f"web stays ticked. The branch is at {world.tip[:7]}" in outcome.log
 
 
+@pytest.mark.slow
 def test_a_tick_whose_row_the_scan_leaves_as_it_was_is_deployed_in_the_same_run(world: World, ada: Person) -> None:
     world.push(files=["web/README.md"])
     scanned = []
@@ -62,6 +64,7 @@ def test_a_queued_stack_waits_for_the_scan_of_a_commit_that_touches_it(world: Wo
     assert (world.job("schedule").code, deployed(world), scanned) == (0, ["db", "web"], [world.tip])
 
 
+@pytest.mark.slow
 def test_in_jobs_of_their_own_the_scan_is_asked_for_and_says_how_to_go_on(
     world: World, ada: Person, tmp_path: Path
 ) -> None:
@@ -78,6 +81,7 @@ def test_in_jobs_of_their_own_the_scan_is_asked_for_and_says_how_to_go_on(
         assert [go["stack"] for go in world.command("resolve").result["matrix"]] == ["web"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("instead", ["", "- [ ] #12"], ids=["removed", "turned into an issue"])
 def test_removed_row_is_restored_by_the_run_of_that_edit(world: World, ada: Person, instead: str) -> None:
     row = world.row("web")

@@ -114,6 +114,7 @@ def test_a_redacted_row_still_says_that_its_tick_covers_no_values(world: World, 
     assert "A tick does not cover values." in world.row("web").text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("section", ["true", "false"])
 def test_a_tick_puts_a_stack_in_order_each_time(world: World, ada: Person, web: Web, section: str) -> None:
     world.declare(f"dashboard: {{inSyncSection: {section}}}\n")

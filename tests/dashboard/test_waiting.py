@@ -41,6 +41,7 @@ def pods(world: World, monkeypatch: pytest.MonkeyPatch) -> Pods:
     return made
 
 
+@pytest.mark.slow
 def test_a_failed_wait_keeps_its_box_and_holds_dependents_back_until_a_wait_succeeds(
     world: World, pods: Pods, ada: Person
 ) -> None:

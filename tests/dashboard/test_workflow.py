@@ -209,6 +209,7 @@ def test_ticks_wait_for_ticks_and_what_starts_nothing_takes_no_place(flow: str) 
     assert {name: groups[name] for name in alone} == {name: f"sluiceway-{told[name]['run_id']}" for name in alone}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("repository", ["dashboard-many"], indirect=True)
 def test_a_job_that_deploys_names_the_environment_of_its_stack(repository: Repository, ada: Person) -> None:
     repository.world.declare(web="dependsOn: [db], environment: production")
@@ -380,6 +381,7 @@ def test_every_job_with_a_secret_names_an_environment(flow: str) -> None:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("change", "is_previewed"), [("base", True), ("title", False), ("body", False)])
 def test_a_pull_request_that_gets_a_new_base_is_previewed(tmp_path: Path, change: str, is_previewed: bool) -> None:
     (tmp_path / "workflow.yml").write_text(commented_in(workflow_text()), encoding="utf-8")

@@ -218,6 +218,7 @@ def test_words_of_a_command_are_words(runner: Runner, command: str) -> None:
     assert not list(runner.root.parents[1].rglob("pwned"))
 
 
+@pytest.mark.slow
 def test_a_command_that_is_refused_is_red_and_swallows_no_option_of_the_action(runner: Runner) -> None:
     used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command="scan --shard 1/1 --rows")
 

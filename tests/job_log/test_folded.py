@@ -3,6 +3,7 @@
 import random
 import string
 
+import pytest
 import yaml
 
 from sluiceway.job_log.masking import Masker
@@ -15,6 +16,7 @@ def make_masker(*values: str) -> Masker:
     return masker
 
 
+@pytest.mark.slow
 def test_no_word_of_a_folded_secret_is_shown() -> None:
     generator = random.Random(0)  # noqa: S311 - seeded
     for _ in range(200):

@@ -97,6 +97,7 @@ class TestMasker:
     def test_repr_contains_no_value(self) -> None:
         assert CANARY not in repr(make_masker(CANARY))
 
+    @pytest.mark.slow
     def test_concurrent_additions_are_all_kept(self) -> None:
         masker = Masker()
         values = [f"value-{number:04}" for number in range(400)]

@@ -121,6 +121,7 @@ def private_directories_in(directory: Path) -> list[Path]:
     return list((directory / f"sluiceway-{os.geteuid()}").iterdir())
 
 
+@pytest.mark.slow
 def test_a_signal_leaves_no_tool_and_no_private_file(tmp_path: Path) -> None:
     number = signal.SIGHUP  # tests/commands/test_interrupts.py sends all three
     with program(WAITING, tmp_path) as process:
@@ -133,6 +134,7 @@ def test_a_signal_leaves_no_tool_and_no_private_file(tmp_path: Path) -> None:
     assert private_directories_in(tmp_path) == []
 
 
+@pytest.mark.slow
 def test_deferred_run_returns_its_results_first(tmp_path: Path) -> None:
     with program(FINISHING, tmp_path) as process:
         tool = wait_for_tool_pid(tmp_path)
@@ -143,6 +145,7 @@ def test_deferred_run_returns_its_results_first(tmp_path: Path) -> None:
     assert private_directories_in(tmp_path) == []
 
 
+@pytest.mark.slow
 def test_second_signal_kills_at_once_unless_it_comes_within_a_second(tmp_path: Path) -> None:
     with program(STUBBORN, tmp_path) as process:
         tool = wait_for_tool_pid(tmp_path)
@@ -159,6 +162,7 @@ def test_second_signal_kills_at_once_unless_it_comes_within_a_second(tmp_path: P
     assert private_directories_in(tmp_path) == []
 
 
+@pytest.mark.slow
 def test_tools_get_sigint_even_if_it_was_ignored_at_start(tmp_path: Path) -> None:
     with program(LEAVING, tmp_path, before="trap '' INT HUP;") as process:
         tool = wait_for_tool_pid(tmp_path)

@@ -32,6 +32,7 @@ class TestLineSplitter:
             "next",
         ]
 
+    @pytest.mark.slow
     def test_endless_line_takes_bounded_memory(self) -> None:
         lines = LineSplitter(print, max_bytes=MIB)
         for _ in range(8):

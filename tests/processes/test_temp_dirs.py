@@ -302,6 +302,7 @@ class TestRemoveAbandoned:
         assert (kept / "manifests.yaml").exists()
 
 
+@pytest.mark.slow
 def test_cleanup_never_removes_a_directory_in_use(base: Path) -> None:
     failures: list[BaseException] = []
 

@@ -65,6 +65,7 @@ def test_record_makes_every_recording_anew(repo: Repo, monkeypatch) -> None:
     assert len(list(repo.root.rglob("snapshots/*/*.json"))) == 2
 
 
+@pytest.mark.slow
 def test_record_takes_names_and_a_version(repo: Repo) -> None:
     repo.scenario("other", SCENARIO)
     repo.scenario("version", SCENARIO, tool="helm")
@@ -72,6 +73,7 @@ def test_record_takes_names_and_a_version(repo: Repo) -> None:
     assert recorded(repo) == [f"kubectl/{OTHER}/version"]
 
 
+@pytest.mark.slow
 def test_a_recording_that_fails_is_the_exit_code(repo: Repo) -> None:
     repo.kubectl(VERSION, says="v1.30.0")
     assert record(repo) == pytest.ExitCode.TESTS_FAILED
@@ -88,6 +90,7 @@ def test_a_directory_without_scenarios_is_told(tmp_path: Path) -> None:
     assert (result.exit_code, result.stderr) == (2, f"recorder: there are no scenarios in {tmp_path}\n")
 
 
+@pytest.mark.slow
 def test_compare_says_when_nothing_differs(repo: Repo) -> None:
     assert record(repo) == 0
     repo.scenario("version", SCENARIO, tool="helm")

@@ -36,6 +36,7 @@ def test_every_text_is_in_the_file_and_the_directory_goes(old):
     assert (again.exit_code, again.stdout) == (0, "No recording of format 1 is there.\n")
 
 
+@pytest.mark.slow
 def test_the_same_replay_gives_the_same_row_before_and_after(old, capsys):
     def row():
         assert run(["preview", "app", f"--replay={old}:preview", "--format=json"]) == 0

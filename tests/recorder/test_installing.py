@@ -45,6 +45,7 @@ def test_new_minor_requires_its_control_plane() -> None:
     assert required_tools.for_all_versions(Path())[:2] == [("kubectl", "1.99.1"), ("kube-apiserver", "1.99")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tool", "program", "version_output", "package"),
     [

@@ -53,11 +53,13 @@ def project(tmp_path, monkeypatch):
     return project
 
 
+@pytest.mark.slow
 def test_a_recording_without_a_digest_keeps_replaying(project):
     edit(project.scenario_file, ARRANGED, MORE)
     assert replay(project.scenario, project.recording).rows
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("new", [MORE, f"{ARRANGED}    may_fail: true\n", "  - preview: arranged\n"])
 def test_a_new_recording_fails_once_a_step_changes(project, new):
     store.save(replace(project.recording, scenario_digest=project.scenario.digest))

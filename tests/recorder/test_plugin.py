@@ -71,12 +71,14 @@ def wording(repo: Repo) -> Path:
     return snapshot(repo).with_suffix(".txt")
 
 
+@pytest.mark.slow
 def test_a_scenario_is_a_test_for_each_version(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.versions(VERSION, OTHER)
     result = run(pytester, "--collect-only", "-q")
     result.stdout.fnmatch_lines([f"scenarios/kubectl/version.yaml::{version}" for version in (VERSION, OTHER)])
 
 
+@pytest.mark.slow
 def test_other_yaml_files_are_not_collected(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.write("scenarios/kubectl/deep/er.yaml", "a: 1")
     repo.write("charts/web/values.yaml", "a: 1")
@@ -183,6 +185,7 @@ def test_mode_none_only_replays(pytester: pytest.Pytester, repo: Repo) -> None:
     assert answer(repo) == VERSION
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("recorded")
 def test_mode_once_records_what_has_no_recording_and_nothing_else(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.kubectl(script="exit 1")
@@ -233,6 +236,7 @@ def test_a_subset_records_only_itself(pytester: pytest.Pytester, repo: Repo) -> 
     ]
 
 
+@pytest.mark.slow
 def test_a_tool_of_a_wrong_version_is_not_recorded(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.kubectl(says="v1.35.0")
     result = record(pytester, "rewrite", failed=1)
@@ -240,6 +244,7 @@ def test_a_tool_of_a_wrong_version_is_not_recorded(pytester: pytest.Pytester, re
     assert not (repo.root / "recordings").exists()
 
 
+@pytest.mark.slow
 def test_cluster_none_refuses_what_needs_one(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.scenario("version", PREVIEW)
     result = record(pytester, "rewrite", failed=1)
@@ -300,6 +305,7 @@ def peek(block_network):
 """
 
 
+@pytest.mark.slow
 def test_the_snapshot_is_what_sluiceway_shows_without_seconds(pytester: pytest.Pytester, repo: Repo) -> None:
     record(pytester, "rewrite", passed=1)
     assert json.loads(snapshot(repo).read_text()) == {
@@ -360,6 +366,7 @@ def test_the_snapshot_of_a_scenario_that_is_gone_is_unused(pytester: pytest.Pyte
     assert snapshot(repo).exists()
 
 
+@pytest.mark.slow
 def test_what_tools_wrote_on_stderr_is_shown_with_a_failure(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.write("cache/sluiceway/assets/kubectl/v1.34.0/kubectl", KUBECTL)
     result = record(pytester, "rewrite", failed=1)
@@ -414,6 +421,7 @@ def test_an_interruption_ends_the_tools_at_once_and_saves_nothing(repo: Repo, co
 def environment(repo: Repo) -> dict[str, str]:
     """Return what a pytest of its own needs to find the plugin and the kubectls of ``repo``."""
     kept = {name: os.environ[name] for name in os.environ if name in ("PATH", "HOME") or name.startswith("PYTEST_")}
+    kept["PYTEST_ADDOPTS"] = "--assert=plain"  # in a fresh clone, rewriting the recorder's modules takes a second
     return {**kept, "XDG_CACHE_HOME": str(repo.cache), "PYTHONPATH": os.pathsep.join(sys.path)}
 
 
@@ -448,6 +456,7 @@ def test_missing_plugin_is_reported_with_what_to_install(
     result.stderr.fnmatch_lines([f"*the recorder plugin needs {package}: pip install 'sluiceway?recorder?'*"])
 
 
+@pytest.mark.slow
 def test_a_conftest_may_load_the_plugin_too(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.write("conftest.py", 'pytest_plugins = ["recorder.plugin"]\n')
     result = pytester.runpytest_inprocess("--collect-only", "-q")

@@ -14,7 +14,7 @@ import pytest
 from recorder import pins, tools
 from recorder.record import volatile
 from recorder.replay import ReplayCache, ReplayResult, replay
-from recorder.rules.loading import load_rules
+from recorder.rules.loading import DEFAULT_RULES, load_rules
 from recorder.scenarios.model import Scenario
 from recorder.stack_snapshot import MARKER
 from recorder.versions import server_minor, versions
@@ -149,6 +149,11 @@ def volatile_lines(texts: Iterable[str]) -> set[str]:
     return {LINE.match(lines, start)[0] for start in starts}
 
 
+def test_recording_rules_are_valid_and_the_tools_own(tool: str) -> None:
+    assert (load_rules(tool) is DEFAULT_RULES) == (tool in ("helm", "kubectl"))
+
+
+@pytest.mark.slow
 def test_recordings_contain_nothing_volatile(played, tool: str) -> None:
     here = [str(Path.home()), socket.gethostname(), str(HOME)]
     texts = {}
@@ -169,6 +174,17 @@ def test_recordings_contain_nothing_volatile(played, tool: str) -> None:
 
 
 def test_no_canary_reaches_a_row_a_report_or_a_result(played) -> None:
+    """Checks each scenario in its last version. The other versions have nearly the same rows."""
+    last_replays = {scenario.file: (scenario, version, replayed) for scenario, version, replayed in played}
+    assert_no_canary_is_shown(last_replays.values())
+
+
+@pytest.mark.slow
+def test_no_canary_is_shown_in_any_version(played) -> None:
+    assert_no_canary_is_shown(played)
+
+
+def assert_no_canary_is_shown(played: Iterable[tuple[Scenario, str, ReplayResult]]) -> None:
     for scenario, _, replayed in played:
         # With --values, only the canaries of secrets must be missing.
         forbidden = IN_SECRETS if scenario.values else CANARY
@@ -197,6 +213,7 @@ def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:
         assert not IN_SECRETS.search("\n".join(replayed.log_lines)), replayed.recording.path
 
 
+@pytest.mark.slow
 def test_no_canary_and_nothing_volatile_is_in_a_snapshot(tool: str) -> None:
     texts = {path: path.read_text("utf-8") for path in HOME.glob(f"scenarios/{tool}/snapshots/*/*")}
     assert texts

@@ -53,6 +53,7 @@ def load_recorded(repo: Repo) -> Recording:
     return store.load(load(repo), VERSION)
 
 
+@pytest.mark.slow
 def test_replay_returns_results_and_starts_no_process(repo: Repo, monkeypatch: pytest.MonkeyPatch) -> None:
     def refuse(*_: object, **__: object) -> None:
         raise AssertionError("a process was started")

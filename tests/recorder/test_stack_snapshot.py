@@ -29,6 +29,7 @@ def first_stack(name, home=ROOT):
     return next(iter(replay(scenario, store.load(scenario, VERSION)).snapshot.values()))[0]
 
 
+@pytest.mark.slow
 def test_scenario_can_override_the_repos_show_values(tmp_path):
     assert "~ spec.replicas: 2 → 3" in "\n".join(first_stack("named-lines").text)
 
@@ -128,6 +129,7 @@ def renamed(preview):
     return replace(preview, diff=replace(preview.diff, changes=changes))
 
 
+@pytest.mark.slow
 def test_a_failure_names_step_and_stack_and_shows_whole_lines(pytester, monkeypatch):
     copy_scenarios(pytester.path, "prune")
     change_previews(monkeypatch, renamed)
@@ -182,6 +184,7 @@ def test_show_inputs_adds_masked_inputs_to_the_snapshot(tmp_path):
     assert {"    password: ***", "    token: ***", "    second: ***"} <= set(inputs)
 
 
+@pytest.mark.slow
 def test_show_internals_notices_a_secret_that_nothing_prints(tmp_path, monkeypatch):
     copy_scenarios(tmp_path, "named-lines")
     scenario_file = tmp_path / "scenarios/kubectl/named-lines.yaml"

@@ -79,6 +79,7 @@ def counting(tmp_path: Path, answers: Mapping[int, str], last: str) -> str:
     )
 
 
+@pytest.mark.slow
 def test_two_takes_that_are_alike_make_a_recording(repo: Repo, session: Open, stage: FakeResources) -> None:
     repo.kubectl()
     finished = record(session("  - preview: recorded\n"))
@@ -89,6 +90,7 @@ def test_two_takes_that_are_alike_make_a_recording(repo: Repo, session: Open, st
     assert finished.results["preview"][0]["state"] == "in-sync"
 
 
+@pytest.mark.slow
 def test_one_take_is_enough_when_it_gives_what_is_kept(repo: Repo, session: Open, stage: FakeResources) -> None:
     repo.kubectl()
     store.save(record(session("  - preview: recorded\n")).recording)
@@ -97,6 +99,7 @@ def test_one_take_is_enough_when_it_gives_what_is_kept(repo: Repo, session: Open
     assert stage.admin.account == ["reset shop"]
 
 
+@pytest.mark.slow
 def test_takes_that_differ_are_taken_again(repo: Repo, session: Open, stage: FakeResources, tmp_path: Path) -> None:
     repo.kubectl(script=counting(tmp_path, {1: "one", 2: "two"}, "three"))
     finished = record(session("  - preview: recorded\n"))
@@ -114,6 +117,7 @@ def test_a_raced_take_is_taken_again(repo: Repo, session: Open, stage: FakeResou
     assert len(stage.admin.account) == 3
 
 
+@pytest.mark.slow
 def test_a_recording_that_is_never_the_same_is_given_up_and_says_where(
     repo: Repo, session: Open, stage: FakeResources, tmp_path: Path
 ) -> None:
@@ -182,6 +186,7 @@ def test_a_recorded_step_keeps_the_files_as_it_saw_them(repo: Repo, session: Ope
     assert [b"CANARY" in step.files["app/settings.yaml"] for step in made.steps] == [True, False]
 
 
+@pytest.mark.slow
 def test_what_a_step_built_is_neither_kept_nor_there_for_the_next(repo: Repo, session: Open, tmp_path: Path) -> None:
     repo.kubectl(
         script=f"[ $1 = diff ] || exit 0; /bin/ls -A . >> {tmp_path}/seen; : > built.tgz; echo x >> settings.yaml"
@@ -237,6 +242,7 @@ def test_a_missing_plugin_ends_the_recording_before_anything_is_started(repo: Re
         record(session("  - check_version: recorded\n", tool="helm", version=HELM, kind="none"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("version", "kubectl"), [(HELM, VERSION), (HELM_4, OTHER)])
 def test_someone_elses_kubectl_is_of_the_servers_minor_and_their_helm_of_the_version_named(
     repo: Repo, session: Open, tmp_path: Path, version: str, kubectl: str

@@ -32,6 +32,7 @@ def test_wanted_version_is_exact_prefix_or_minimum(version: str, wanted: str, *,
     assert tools.satisfies(version, wanted) is expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tool", "output", "version"),
     [

@@ -31,6 +31,7 @@ def strip_markup(text: str) -> str:
     return " ".join(re.sub("<[^>]*>|`", "", text).split())
 
 
+@pytest.mark.slow
 @each_format
 @pytest.mark.parametrize(
     ("change", "expected"),

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from hashlib import sha256
 from html.parser import HTMLParser
 
+import pytest
+
 from sluiceway.model.changes import Change, ShownValue
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
@@ -220,6 +222,12 @@ def test_controls_have_labels_and_references_resolve() -> None:
     assert [node.tag for node in page.nodes if re.fullmatch("h[1-6]", node.tag)] == ["h1", "h2"]
 
 
+def test_long_list_of_fields_is_folded_and_counted() -> None:
+    keys = tuple(f"data.key{number}" for number in range(26))
+    change = Change("ConfigMap/shop/large", "ConfigMap", "shop/large", "update", changed_keys=keys)
+    assert "<summary>26 fields</summary>" in rows_html([Row("web", "kubectl", "pending", HASH, changes=(change,))])
+
+
 @for_all(some(rows, 3, least=1), examples=10)
 def test_names_never_become_markup(random_rows: list[Row]) -> None:
     html = rows_html(random_rows)
@@ -234,6 +242,7 @@ def test_names_never_become_markup(random_rows: list[Row]) -> None:
     assert html == rows_html(random_rows)
 
 
+@pytest.mark.slow
 @for_each([*HOSTILE, "</script><script>alert(1)</script>", "\"' onfocus=alert(1) x='", "&lt;b&gt;"])
 def test_hostile_names_in_each_place(name: str) -> None:
     row = Row(name, name, "preview-failed", reason=Reason("timed-out", name, name), notes=(name,))

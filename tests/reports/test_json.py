@@ -24,6 +24,7 @@ def test_the_committed_schema_is_the_generated_one() -> None:
     )
 
 
+@pytest.mark.slow
 def test_schema_is_valid() -> None:
     Draft202012Validator.check_schema(output_schema())
 

@@ -59,6 +59,12 @@ def test_empty_fields_that_are_removed_share_a_line() -> None:
     assert object_lines(with_values(change)) == ["- c: false", "- a, b, d  (all empty)"]
 
 
+def test_long_difference_is_shown_as_two_lines_without_an_excerpt() -> None:
+    old, new = "common " + "a" * 50, "common " + "b" * 50
+    row = with_values(update(FieldSides(("text",), old, new)))
+    assert [line.strip() for line in object_lines(row)] == ["~ text", f"- {old}", f"+ {new}"]
+
+
 def test_a_field_without_sides_keeps_its_line() -> None:
     change = update(FieldSides((), {"a": 1, "b": 1}, {"a": 2, "b": 1}), changed_keys=("a", "b"))
     assert object_lines(with_values(change)) == ["~ a: 1 → 2", "b"]
@@ -184,6 +190,7 @@ def test_rules_and_waiting_are_in_every_format() -> None:
     assert 'failures="0" errors="0"' in rows_junit([WAITING, HELD])
 
 
+@pytest.mark.slow
 def test_the_json_has_new_keys_only_where_they_apply() -> None:
     valued = with_values(DATABASE, create({"a": 1}), drift=(TAGGED[0],))
     document = rows_document([WAITING, HELD, replace(valued, drift_checked=True, refreshed=True)], "acme/shop")

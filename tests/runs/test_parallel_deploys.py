@@ -44,6 +44,7 @@ def make_exclusive(result):
     return run_alone
 
 
+@pytest.mark.slow
 def test_independent_stacks_overlap_and_questions_do_not(world: World) -> None:
     barrier = Barrier(2, timeout=10)
     previews = {name: Preview(Diff(name, (UPDATE,)), footprint=Footprint(name, (UPDATE.address,))) for name in "abc"}

@@ -195,6 +195,7 @@ def test_pull_request_target_is_an_error_if_a_step_certainly_runs_on_it(tmp_path
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("permission", ["issues: write", "deployments: write"])
 @pytest.mark.parametrize("level", ["", "read", "none"])
 def test_missing_write_permission_is_an_error(tmp_path: Path, permission: str, level: str) -> None:

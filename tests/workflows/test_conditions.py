@@ -46,6 +46,7 @@ def test_condition_is_evaluated_from_the_event_name(condition: object, expected:
     assert [evaluate_condition(condition, event) for event in EVENTS] == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("event", EVENTS)
 def test_results_match_the_reference_evaluator(event: str) -> None:
     names = [f"github.event_name {sign} '{name}'" for sign in ("==", "!=") for name in EVENTS]

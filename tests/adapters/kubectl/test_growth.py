@@ -43,6 +43,7 @@ def calls(work: Callable[[int], int], size: int) -> int:
     return next(counter)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "work", [one_name_in_many_namespaces, many_deletes_beside_many_others, many_listed_that_are_gone]
 )

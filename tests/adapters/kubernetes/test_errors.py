@@ -184,6 +184,7 @@ def quoted(text: str) -> str:
     return json.dumps(text)[1:-1]
 
 
+@pytest.mark.slow
 @each_tool
 @rounds
 def test_no_value_in_an_example_is_in_its_reason(tool: Tool, rounds: int) -> None:
@@ -201,6 +202,7 @@ def test_no_value_in_an_example_is_in_its_reason(tool: Tool, rounds: int) -> Non
             assert CANARY not in everything(tool.reason("\n".join(lines), name)), (name, value)
 
 
+@pytest.mark.slow
 @each_tool
 @rounds
 def test_text_after_an_error_never_reaches_its_reason(tool: Tool, rounds: int) -> None:

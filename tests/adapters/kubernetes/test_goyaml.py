@@ -128,6 +128,7 @@ def test_key_repeated_after_a_merge_is_recorded_once() -> None:
 # Limits
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("depth", [DEPTH_LIMIT + 1, 900, pytest.param(100_000, marks=pytest.mark.slow)])
 def test_nesting_is_bounded(depth: int) -> None:
     assert load("[" * DEPTH_LIMIT + "]" * DEPTH_LIMIT)

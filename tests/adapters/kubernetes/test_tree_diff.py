@@ -50,6 +50,7 @@ def rule(resource: object, *verbs: str) -> Any:
     return {"apiGroups": [""], "resources": [str(resource)], "verbs": ["get", *verbs]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "expected"),
     [
@@ -206,6 +207,7 @@ def test_name_paths_replaces_indexes_with_names() -> None:
     assert list(tree_diff.name_paths([("env", 1, "value"), ("env", 2)])) == [("env", "B", "value"), ("env", 2)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("item", [rule, lambda index: index % 2, lambda index: {"name": "twin", "value": index}])
 @pytest.mark.parametrize("length", [40, pytest.param(2000, marks=pytest.mark.slow)])
 def test_long_lists_are_compared_quickly(item: Any, length: int) -> None:
@@ -230,6 +232,7 @@ def sides(seed: int) -> Iterator[tuple[Any, Any]]:
         yield {"spec": dice.choices(items, k=dice.randrange(4))}, {"spec": dice.choices(items, k=dice.randrange(4))}
 
 
+@pytest.mark.slow
 @random_trees.seeds
 def test_each_changed_key_has_a_line(seed: int) -> None:
     for before, after in sides(seed):
@@ -237,6 +240,7 @@ def test_each_changed_key_has_a_line(seed: int) -> None:
         assert {key for edit in result.edits for key in edit.keys} == set(result.changed_keys), (before, after)
 
 
+@pytest.mark.slow
 @random_trees.seeds
 def test_applying_the_differences_gives_the_new_tree(seed: int) -> None:
     for before, after in sides(seed):

@@ -66,6 +66,7 @@ ALL_MODULES = ("modules/db/**", "modules/net/**", "other/**", "shared/**")
 BELOW_MODULES = ("modules/**", "modules/db/**", "modules/net/**", "shared/**")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("source", "expected"),
     [
@@ -124,6 +125,7 @@ SETTINGS = {"net/a": 'env = "a"\nkey = "a"\nsize = 1', "net/b": 'env = "b"\nkey 
 SAME_SETTINGS = {"net/a": SETTINGS["net/a"], "net/b": 'env = "a"\nkey = "a"\nregion = "x"'}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("stacks", "files", "shared"),
     [

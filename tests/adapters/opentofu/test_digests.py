@@ -76,6 +76,7 @@ def test_layout_does_not_change_the_digest(digest, first, second):
     assert digest(first) == digest(second)
 
 
+@pytest.mark.slow
 def test_the_lexer_drops_nothing_but_blanks_and_comments():
     rng = random.Random(3)  # noqa: S311 - seeded
     for _ in range(2000):

@@ -15,6 +15,7 @@ EXPECTED = yaml.safe_load(Path(__file__).with_name("errors.yaml").read_text(enco
 APPLY = Command(("tofu", "apply"), Path())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", EXPECTED)
 def test_known_error_is_explained_for_each_tool(case):
     kind, detail, words, *names = EXPECTED[case]

@@ -79,6 +79,7 @@ def tool(tmp_path):
     return Tool(tmp_path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("expression", "is_whole"),
     [

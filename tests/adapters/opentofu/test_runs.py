@@ -181,6 +181,7 @@ def test_each_workspace_has_its_own_init_and_only_a_deploy_takes_the_lock(tofu):
 NO_CHANGE = '{"type":"change_summary","changes":{"add":0,"change":0,"remove":0,"operation":"plan"}}'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("messages", "is_shown"),
     [
@@ -218,6 +219,7 @@ def test_a_stack_that_is_previewed_alone_knows_its_neighbours(tofu, env_file, is
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("action", "is_listed"), [("update", True), ("delete", True), ("create", False)])
 def test_an_output_beside_an_object_is_on_the_row_and_in_the_hash(tofu, action, is_listed):
     def row(value):
@@ -231,6 +233,7 @@ def test_an_output_beside_an_object_is_on_the_row_and_in_the_hash(tofu, action, 
     assert first.hash != second.hash
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_unknown", [False, True])
 @pytest.mark.parametrize(("attribute", "counts"), [("input", True), ("last_backup", False)])
 def test_output_is_hashed_unless_it_follows_a_provider_update(tofu, attribute, counts, is_unknown):
@@ -251,6 +254,7 @@ def test_output_is_hashed_unless_it_follows_a_provider_update(tofu, attribute, c
     assert any("keeps updating (output.o)" in note for note in first.notes) != counts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lineage", ["", "of a state that was copied"])
 def test_an_approval_is_for_one_workspace(tofu, lineage):
     tofu.lineage = lineage
@@ -274,6 +278,7 @@ output "p" { value = local.command }
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "counts"),
     [

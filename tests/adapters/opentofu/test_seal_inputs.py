@@ -26,6 +26,7 @@ def gaps(row):
     return " ".join(note for note in row.notes if "can't cover" in note)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "expression",
     [
@@ -45,6 +46,7 @@ def test_hash_covers_a_file_outside_the_module_if_its_path_is_known(tofu, expres
     assert not gaps(row("reader"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "expression",
     [
@@ -116,6 +118,7 @@ def test_moved_deploy_names_a_provider_secret_in_a_var_file(tofu):
     assert "from job to job: var.t if a var file sets it." in tofu.deploy(lambda _row: Approved(approved)).notes[-2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_git", [True, False])
 def test_unknown_path_covers_only_tracked_files(tofu, monkeypatch, has_git):
     def hash_with(files):

@@ -146,6 +146,7 @@ PROJECT_COUNTS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", PROJECT_COUNTS)
 def test_hash_covers_project_files_if_the_preview_is_incomplete(pulumi, tmp_path, case):
     steps, changed, counts = PROJECT_COUNTS[case]

@@ -51,6 +51,7 @@ def row_of(pulumi, stored, declared, *others):
     return pulumi.row(step("same", state(), state(**declared)), *others or [step("same", *[state("other")] * 2)])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", OPTIONS)
 def test_an_option_is_pending_until_the_state_has_it(pulumi, name):
     added, removed = row_of(pulumi, {}, OPTIONS[name]), row_of(pulumi, OPTIONS[name], {})
@@ -117,6 +118,7 @@ def test_a_default_provider_changes_only_by_what_the_config_files_set(pulumi, tm
 WHOLE = {"token": MARKED, EXPORTED_RESOURCE_KEY: True}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("new", "plaintext", "stored", "changes"),
     [

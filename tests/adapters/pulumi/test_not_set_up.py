@@ -8,6 +8,7 @@ from tests.fakes import lay_out, pulumi_project
 NO_LOGIN = "error: PULUMI_ACCESS_TOKEN must be set for login during non-interactive CLI sessions"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "error", "code", "words"),
     [

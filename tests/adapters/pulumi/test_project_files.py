@@ -76,6 +76,7 @@ NAMED = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("runtime", "source", "code", "named"), NAMED)
 @pytest.mark.parametrize("git", [True, False])
 def test_file_named_in_the_code_is_covered_even_if_untracked(tmp_path, runtime, source, code, named, git):  # noqa: PLR0913, PLR0917

@@ -158,6 +158,7 @@ FIRST = replacement(delete_first=True)
 END = outputs({}, {})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("planned", "events", "outcome", "done", "words"),
     [

@@ -224,6 +224,7 @@ def test_300_pending_stacks_fit(length: int) -> None:
     assert len(rendered(built).boxes) == 301
 
 
+@pytest.mark.slow
 def test_300_pending_stacks_fit_that_all_drifted_too() -> None:
     rows = [
         draw_row(replace(pending(stack[8:], HASH, CREATE, DELETE, UPDATE), drift=(DRIFT, DELETE)), SETTINGS)
@@ -331,6 +332,7 @@ def built(given_board: Board, settings: BodySettings = SETTINGS) -> str:
     return text
 
 
+@pytest.mark.slow
 def test_notes_in_a_full_body_lose_their_text() -> None:
     before = full()
     noted = [clear_tick(before.rows[stack], NOTE) for stack in STACKS[:60]]
@@ -344,6 +346,7 @@ def test_notes_in_a_full_body_lose_their_text() -> None:
     assert all_noted().count("Only people with write access") == 0
 
 
+@pytest.mark.slow
 def test_what_notes_were_shortened_to_is_carried_byte_for_byte() -> None:
     text = all_noted()
     after = built(replace_rows(parse_body(text), waiting(STACKS[0])))
@@ -356,6 +359,7 @@ def test_what_notes_were_shortened_to_is_carried_byte_for_byte() -> None:
         assert {stack: row for stack, row in later.rows.items() if stack != STACKS[0]} == noted
 
 
+@pytest.mark.slow
 def test_a_scan_draws_a_row_long_again_where_there_is_room() -> None:
     text = all_failed()
     old = next(row for row in parse_body(text).rows.values() if row.failed)
@@ -364,6 +368,7 @@ def test_a_scan_draws_a_row_long_again_where_there_is_room() -> None:
     assert not parse_body(again).rows[old.stack].short
 
 
+@pytest.mark.slow
 def test_failed_deploys_in_a_full_body_lose_their_reason() -> None:
     before = full()
     text = built(replace_rows(before, *(failing(stack, before.rows[stack]) for stack in STACKS[:80])))
@@ -390,6 +395,7 @@ def test_a_row_of_one_line_that_lost_its_failed_deploy_is_a_shortened_one() -> N
         assert "failed" not in least.text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("state", ["pending", "deploying"])
 def test_carried_rows_lose_the_failed_deploy_before_there_is_no_body(state: str) -> None:
     failed = parse_body(all_failed())
@@ -428,6 +434,7 @@ def test_recent_deploys_give_way_before_the_last_level_of_rows() -> None:
     assert body(parse_body(text), HUNDRED) == text
 
 
+@pytest.mark.slow
 @for_each(range(20, 140, 10))
 def test_sentence_about_shortening_is_included_in_the_size(length: int) -> None:
     rows = [draw_row(long_row(f"{'s' * length}{index}", 4_000), SETTINGS) for index in range(20)]

@@ -4,6 +4,8 @@ import random
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from sluiceway.dashboard.body import TARGET_BODY_SIZE, FailedDeploy, clear_tick, draw_row, parse_body
 from sluiceway.dashboard.body.comparing import DIFFERS, check_ticked_text, may_be_hidden
 from sluiceway.model.changes import Change, Edit, Holder, ShownValue
@@ -42,6 +44,7 @@ def test_every_form_that_we_draw_is_true(row: Row, failed: FailedDeploy | None, 
     check_every_form(fresh, failed, note, redact=redact)
 
 
+@pytest.mark.slow
 @for_each([*HOSTILE, *MORE])
 def test_no_name_makes_a_true_row_look_false(name: str) -> None:
     changes = (Change(name, name, name, "delete"), Change(f"{name}2", name, name, "update", (name,)))

@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+import pytest
+
 from sluiceway.dashboard.body import (
     Board,
     BodySettings,
@@ -85,6 +87,7 @@ def test_nothing_of_any_board_is_more_than_text(given_: tuple[Board, BodySetting
     check(rendered(text), [*([] if settings.read_only else [given_board.rescan]), *boxes])
 
 
+@pytest.mark.slow
 @for_each([*HOSTILE, *MORE])
 def test_hostile_names_in_each_place(name: str) -> None:
     reason = Reason("tool-error", name, name)

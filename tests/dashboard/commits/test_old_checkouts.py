@@ -33,6 +33,7 @@ def began(world: World, event: str) -> Run:
     return world.server.state.start_run(event)
 
 
+@pytest.mark.slow
 def test_a_scan_of_an_older_commit_leaves_what_later_ones_touch(world: World) -> None:
     old = began(world, "schedule")
     world.push("web")
@@ -79,6 +80,7 @@ def test_a_scan_that_is_overtaken_by_one_of_a_later_commit_leaves_what_that_drew
     assert world.board.root.scan_sha == world.tip
 
 
+@pytest.mark.slow
 def test_deploy_of_older_commit_does_not_redraw_row_of_later_one(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with at(world, began(world, "issues")):

@@ -24,6 +24,7 @@ def record(world: World, ada: Person) -> int:
     return int(go["deployment"])
 
 
+@pytest.mark.slow
 def test_a_scan_leaves_its_row_as_it_is_and_the_deploy_goes_on(world: World, ada: Person, record: int) -> None:
     own = world.run
     world.push("db")
@@ -68,6 +69,7 @@ def test_the_record_of_a_stack_that_is_gone_gets_its_result(world: World, record
     assert (world.records("web"), sorted(world.states)) == (["error"], ["db", "net"])
 
 
+@pytest.mark.slow
 def test_each_matrix_job_gets_its_environment(world: World, ada: Person) -> None:
     world.declare(web=f"{FIRST}, dependsOn: [db]")
     world.first_scan("db", "web")

@@ -104,6 +104,7 @@ def test_all_that_wait_are_found_however_many_they_are(
     assert len(world.cluster.deploys) == 7
 
 
+@pytest.mark.slow
 def test_a_success_that_another_workflow_made_inactive_is_one(world: World, ada: Person, waiting: int) -> None:
     (record,) = [one for one in world.server.state.deployments if one.task == "sluiceway:db"]
     at = world.server.state.clock.advance(seconds=1)
@@ -156,6 +157,7 @@ def test_where_github_gives_no_more_answers_ticks_that_were_not_taken_up_stay(
     assert [deploy.stack for deploy in world.cluster.deploys] == ["db", "net", "web"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("state", ["success", "inactive"])
 def test_status_from_another_account_starts_no_record(world: World, ada: Person, state: str) -> None:
     """Whoever may write can give any record a status, also who may not deploy the stack."""

@@ -40,6 +40,7 @@ def told(body: Any) -> str | None:
     return body.decode() if isinstance(body, bytes) else body
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", CASSETTES, ids=lambda path: path.stem)
 def test_every_recorded_request_and_answer_is_as_github_describes_it(path: Path) -> None:
     closed = against(path.parent)["recorded against"] == STANDIN
@@ -88,6 +89,7 @@ def use(github: GitHub, repository: str) -> tuple[object, ...]:
     return issue, record, github.read_history(1), github.get_repository()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("enterprise", [False, True])
 def test_what_is_recorded_elsewhere_names_neither_token_nor_repository_and_is_replayed(
     tmp_path: Path, *, enterprise: bool

@@ -42,6 +42,7 @@ def test_a_record_of_no_commit_is_refused(github: GitHub) -> None:
         github.create_deployment(sha="0" * 40, task="t", environment="e", payload=PAYLOAD, description="")
 
 
+@pytest.mark.slow
 def test_records_are_listed_by_task_environment_and_commit_newest_first(server: GitHubServer, github: GitHub) -> None:
     one, other = made(github, server), made(github, server, environment="stage")
     two = made(github, server)

@@ -50,6 +50,7 @@ def named() -> set[str]:
     return {match[1] for query in extract.QUERIES if (match := re.search(r"(?:query|mutation) (\w+)", query))}
 
 
+@pytest.mark.slow
 def test_same_works_on_enterprise_server() -> None:
     with GitHubServer(enterprise=True) as server:
         server.person("ada")

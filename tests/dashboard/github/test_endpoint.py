@@ -79,6 +79,7 @@ def test_missing_library_is_reported_with_install_command(monkeypatch: pytest.Mo
         connect(JOB)
 
 
+@pytest.mark.slow
 def test_the_library_is_loaded_by_connect_alone() -> None:
     heavy = {"github", "requests", "yaml"}
     code = f"import sys, sluiceway.dashboard.github; print(sorted({heavy} & set(sys.modules)))"

@@ -56,6 +56,7 @@ def test_what_has_not_changed_is_not_sent_again(github: GitHub, vcr: Cassette) -
     assert [answer["status"]["code"] for answer in vcr.responses] == [200, 201, 200, 304, 200, 200]
 
 
+@pytest.mark.slow
 def test_an_issue_lives(github: GitHub) -> None:
     assert github.ensure_label(LABEL, color="0e8a16", description="Made by a test") is None
     issue = github.create_issue(title="Sluiceway's test", body=BODY, labels=[LABEL])

@@ -124,6 +124,7 @@ READS: dict[str, Callable[[GitHub], Any]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", list(Fault), ids=lambda fault: fault.name)
 def test_a_read_goes_on_until_there_is_an_answer(server: GitHubServer, github: GitHub, fault: Fault) -> None:
     for operation, read in READS.items():

@@ -196,6 +196,7 @@ def test_faults_wait_their_turn_and_stop(server: GitHubServer, github: GitHub) -
     github.get_issue(1)
 
 
+@pytest.mark.slow
 def test_the_same_requests_get_the_same_answers() -> None:
     def answers() -> list[object]:
         server = GitHubServer(State("acme/web"))

@@ -73,7 +73,9 @@ def test_what_the_machine_lacks_is_named(server, refusing, monkeypatch, given, w
     assert "CANARY" not in str(raised.value)
 
 
-@pytest.mark.parametrize("fault", [Fault.TIMEOUT, Fault.LATE], ids=lambda fault: fault.name)
+@pytest.mark.parametrize(
+    "fault", [Fault.LATE, pytest.param(Fault.TIMEOUT, marks=pytest.mark.slow)], ids=lambda fault: fault.name
+)
 def test_every_request_has_a_time_limit(server, monkeypatch, fault):
     monkeypatch.setattr(transport, "TIMEOUT_SECONDS", 1)
     server.hold = 1.3

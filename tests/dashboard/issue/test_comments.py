@@ -83,6 +83,7 @@ def test_the_run_that_a_row_links_to_shows_that_row(world: World, ada: Person, t
     assert ("settings-1" in ticked, "old-0" in left, "old-0" in world.row("web").text()) == (True, True, True)
 
 
+@pytest.mark.slow
 def test_waiting_tick_gets_one_comment(world: World, ada: Person) -> None:
     world.declare(web="dependsOn: [db]")
     ada.tick(1, "**`web`**")

@@ -60,6 +60,7 @@ def test_edits_that_follow_a_forged_row_do_not_make_it_ours(
     assert [deploy.stack for deploy in world.cluster.deploys] == ["web"]
 
 
+@pytest.mark.slow
 def test_edits_of_ours_that_follow_a_forged_row_do_not_make_it_ours(world: World, ada: Person, bob: Person) -> None:
     """GitHub keeps a hundred versions: that of the edit that forged the row may be gone, and the first one not."""
     ada.edit(1, calmed(world))
@@ -70,6 +71,7 @@ def test_edits_of_ours_that_follow_a_forged_row_do_not_make_it_ours(world: World
     assert "too many edits" in refused(world)
 
 
+@pytest.mark.slow
 def test_a_row_that_is_older_than_50_edits_can_be_ticked(world: World, ada: Person, bob: Person) -> None:
     edited_often(world, ada, 60)
     bob.tick(1, "**`web`**")
@@ -88,6 +90,7 @@ def test_forged_note_does_not_stay_below_ours(world: World, ada: Person, bob: Pe
     assert "display error" not in text
 
 
+@pytest.mark.slow
 def test_trailing_lines_become_part_of_their_row(world: World, ada: Person, bob: Person) -> None:
     end = '  <!-- sluiceway:end stack="web" -->'
     ada.edit(1, world.dashboard.body.replace(end, f"{end}\n\n  **Reviewed: the delete is a display error.**"))
@@ -101,6 +104,7 @@ def test_trailing_lines_become_part_of_their_row(world: World, ada: Person, bob:
     assert [deploy.stack for deploy in world.cluster.deploys] == ["web"]
 
 
+@pytest.mark.slow
 def test_a_forged_row_that_a_full_body_shortens_does_not_become_ours(
     world: World, server: GitHubServer, ada: Person, bob: Person
 ) -> None:
@@ -117,6 +121,7 @@ def test_a_forged_row_that_a_full_body_shortens_does_not_become_ours(
     refused(world)
 
 
+@pytest.mark.slow
 def test_failure_reason_comes_from_the_record(world: World, ada: Person) -> None:
     world.first_scan("db", "web")
     world.cluster.stacks["db"].fails = True
@@ -136,6 +141,7 @@ def test_failure_reason_comes_from_the_record(world: World, ada: Person) -> None
     assert why.reason in world.row("db").text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", ["a note", "a deploy"])
 def test_a_tick_that_was_dealt_with_is_not_set_again_by_another_workflow(
     world: World, server: GitHubServer, ada: Person, answer: str
@@ -176,6 +182,7 @@ def test_a_tick_whose_record_was_opened_by_a_run_that_died_gets_no_other_one(wor
     assert ["This tick was used before" in comment.body for comment in world.issue().comments] == [True]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_rerun", [True, False])
 def test_tick_refused_twice_with_the_same_note_does_not_come_back(world: World, ada: Person, *, is_rerun: bool) -> None:
     """The notes of one run are the same; each is an answer all the same, whatever `tickers` says days later."""

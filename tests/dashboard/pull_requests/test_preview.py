@@ -64,6 +64,7 @@ def addresses(rows):
     return {row.stack: [change.address for change in row.changes] for row in rows}
 
 
+@pytest.mark.slow
 def test_only_changes_of_the_pull_request_are_attributed_to_it(repo):
     write(repo, web__theirs="delete", web__both="two", db__waits="one")
 
@@ -106,6 +107,7 @@ def test_stacks_come_and_go_and_values_are_shown_as_the_default_branch_says(repo
     assert [(row.stack, row.changes[0].values) for row in found.rows] == [("new", ())]
 
 
+@pytest.mark.slow
 def test_stacks_that_are_not_previewed_are_named_and_no_tool_is_started(repo):
     _, found = forecast_of(repo, lambda: write(repo, Makefile=""), tools=[])
 

@@ -1,5 +1,7 @@
 """The comment's text: each form, names that do nothing, and GitHub's limit."""
 
+import pytest
+
 from sluiceway.dashboard.body import TARGET_BODY_SIZE
 from sluiceway.dashboard.body.rows import utf16_length
 from sluiceway.model.changes import Change
@@ -30,6 +32,7 @@ def test_a_redacted_comment_names_no_object():
     assert "shop/" not in text.replace(SETTINGS.repository_url, "")
 
 
+@pytest.mark.slow
 @for_each([*HOSTILE, *MORE])
 def test_no_name_is_more_than_text_and_nothing_looks_like_an_approval(name):
     text = text_of(hostile(name))

@@ -74,6 +74,7 @@ def test_a_failed_preview_is_red_and_is_looked_at_again_with_the_next_push(world
     assert world.previewed() == {"net", "web"}
 
 
+@pytest.mark.slow
 def test_shards_give_the_same_body_as_one_scan_byte_for_byte(tmp_path: Path) -> None:
     names = [f"apps/{number:03}" for number in range(12)]
     bodies = []
@@ -111,6 +112,7 @@ def test_a_shard_that_is_missing_leaves_rows_that_say_so(world: World, tmp_path:
     assert (twice.code, "in more than one of these files" in twice.log) == (2, True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("minutes", "state"), [(1, "in-sync"), (0, "preview-failed")])
 def test_what_was_deployed_after_a_shard_looked_at_it_is_not_as_the_shard_saw_it(
     world: World, ada: Person, tmp_path: Path, minutes: int, state: str
@@ -291,6 +293,7 @@ def test_a_comment_that_fails_is_red_and_leaves_nothing_else_undone(world: World
     assert "The ticks of web were cleared, and no comment says so." in outcome.log
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("before", [True, False])
 def test_a_scan_that_is_asked_for_is_made_though_a_push_is_scanned_first(
     world: World, ada: Person, *, before: bool
@@ -380,6 +383,7 @@ def test_no_token_is_seen(world: World) -> None:
     assert CANARY not in outcome.out + outcome.log + json.dumps(outcome.result) + world.dashboard.body
 
 
+@pytest.mark.slow
 def test_github_enterprise_server(tmp_path: Path) -> None:
     with GitHubServer(enterprise=True) as server:
         world = World(tmp_path / "repo", server, Cluster(["web"]))

@@ -32,6 +32,7 @@ def test_what_lies_outside_of_the_project_belongs_to_who_reads_it(world: World) 
     assert world.previewed_for("common/all.yaml", "common/other.yaml") == {"web"}
 
 
+@pytest.mark.slow
 def test_a_stack_that_is_a_file_has_that_file_also_when_it_is_gone_or_a_link(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:

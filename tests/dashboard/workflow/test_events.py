@@ -95,6 +95,7 @@ def test_a_fork_is_refused_though_the_event_does_not_say_that_it_is_one(world: W
     assert world.server.state.issues == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", COMMANDS[:-1])
 @pytest.mark.parametrize(
     ("event", "ref", "words"),

@@ -1,6 +1,7 @@
 import json
 from pathlib import Path
 
+import pytest
 from jsonschema import Draft202012Validator
 
 from sluiceway.reports.result_file import result_schema
@@ -17,6 +18,7 @@ def test_the_committed_schema_is_the_generated_one() -> None:
     Draft202012Validator.check_schema(result_schema())
 
 
+@pytest.mark.slow
 def test_every_command_keeps_to_it(world: World, server: GitHubServer, ada: Person) -> None:
     world.declare(db="dependsOn: [net]")
     world.push("db", "net", "web")

@@ -109,6 +109,7 @@ def test_chart_outside_stack_directory_is_built_once_at_its_real_path(helm: Helm
     assert helm.built == ["charts/web"]
 
 
+@pytest.mark.slow
 def test_failed_build_fails_only_stacks_that_need_the_chart(helm: Helm) -> None:
     chart(helm.root, "top", "middle")
     chart(helm.root, "middle", "bottom", "fine")

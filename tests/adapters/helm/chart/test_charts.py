@@ -65,6 +65,7 @@ def test_non_local_dependencies_are_listed_but_not_followed(root: Path) -> None:
 
 
 # Tried with helm v3.18.0 and v4.3.0: what is followed here is what they find, and what is not they don't find either.
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("repository", "followed"),
     [
@@ -192,6 +193,7 @@ def test_a_chart_in_the_charts_directory_is_used_as_it_is(root: Path) -> None:
     assert list(paths(root, "web")) == ["web"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", ["v1", "v2"])
 @pytest.mark.parametrize(
     ("older", "followed"),

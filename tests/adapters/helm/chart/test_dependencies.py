@@ -44,6 +44,7 @@ def needs(root: Path, listed: str, lock: str, held: str) -> tuple[str, str] | Re
     return " ".join(it.version for it in found.missing), " ".join(sorted(found.stale))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("listed", "lock", "held"),
     [

@@ -89,6 +89,7 @@ def test_remote_chart_masks_only_the_values_files(tmp_path: Path) -> None:
     assert values(tmp_path, chart="charts/web", version="1.2.3", valuesFiles=["one.yaml"]) == ["of-a-file"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("written", "found"),
     [

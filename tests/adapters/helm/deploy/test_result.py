@@ -82,6 +82,7 @@ class Upgrade:
         return result
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("upgrade", "why_not"),
     [

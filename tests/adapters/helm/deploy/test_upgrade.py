@@ -280,6 +280,7 @@ def test_stability_check_fails_only_if_the_renders_differ(tmp_path: Path, render
 # an upgrade that failed, after which the cluster tells nothing
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
 @pytest.mark.parametrize(
     ("case", "detail", "note"),

@@ -7,6 +7,8 @@ plugin's structured output alone would not have told it.
 from collections.abc import Iterator
 from functools import cached_property
 
+import pytest
+
 from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm.comparison import (
     ManifestDiff,
@@ -121,6 +123,7 @@ class Case:
             yield " ".join([mark, change.address.replace(f"/{self.namespace}/", "/"), *keys])
 
 
+@pytest.mark.slow
 @for_each(CASES)
 def test_the_row_shows_what_changes(case: str, helm: str) -> None:
     found = Case(case, helm)

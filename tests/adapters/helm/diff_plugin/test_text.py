@@ -3,6 +3,8 @@ import re
 from random import Random
 from typing import Any
 
+import pytest
+
 from sluiceway.adapters.helm.diff_plugin.structured import parse_structured_diff
 from sluiceway.adapters.helm.diff_plugin.text import ObjectSides, parse_text_diff
 from sluiceway.adapters.kubernetes import goyaml
@@ -77,6 +79,7 @@ def paths(sides: ObjectSides) -> list[str]:
 # what the real plugin printed
 
 
+@pytest.mark.slow
 @for_each(losses())
 def test_captured_output_has_the_same_addresses_as_structured_output(loss: Loss) -> None:
     found = {sides.address: sides for sides in captured(loss.name, loss.version)}
@@ -193,6 +196,7 @@ def _address(pair: tuple[Tree | None, Tree | None]) -> str:
     return LiveObject({"apiVersion": live.api_version, "kind": live.kind, "metadata": metadata}).address
 
 
+@pytest.mark.slow
 @for_each([*HOSTILE_TEXTS, "t, b, ConfigMap (v1) has changed:\n+ x\n- y\n", "\n\nt, b, C (v1)\n"])
 def test_string_that_looks_like_diff_output_is_preserved(text: str) -> None:
     before, after = ({**config_map(), "data": {"a": value, "k": text, "l": value}} for value in "xy")

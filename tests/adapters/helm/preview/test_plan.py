@@ -32,6 +32,7 @@ def sealed(root: Path, before: list[Tree], after: list[Tree], *found: str, **mor
     return row.seals.over(row.diff.changes)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "one", "other"),
     [
@@ -56,6 +57,7 @@ def test_seal_of_a_delete_covers_its_uid_and_the_replacing_hook(tmp_path: Path) 
     assert len({sealed(tmp_path, [OLD], [hook(it)], "key", uid) for it in (NEW, THIRD) for uid in "12"}) == 4
 
 
+@pytest.mark.slow
 def test_seal_of_a_secret_is_salted_with_its_live_uid(tmp_path: Path) -> None:
     before, after = ([made("Secret", stringData={"p": value})] for value in ("one", "two"))
     assert sealed(tmp_path, before, after, "key", "1") != sealed(tmp_path, before, after, "key", "2")

@@ -33,6 +33,7 @@ def size_refusal(root: Path, files: dict[str, bytes], listed: Outcome | None = N
     return reason.what if reason else ""
 
 
+@pytest.mark.slow
 def test_oversized_chart_is_refused_naming_its_largest_file(tmp_path: Path) -> None:
     noise = hashlib.shake_128().digest(900_000)
     assert size_refusal(tmp_path, {"a/b.bin": noise, ".helmignore": b"# a!\n/b.bin\n"}).endswith(

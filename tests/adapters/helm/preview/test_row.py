@@ -196,6 +196,7 @@ def test_shape_lists_rendered_objects_in_order(scene: PreviewScene) -> None:
 # values
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tree", [config("a", k=CANARY), made("Secret", stringData={"k": CANARY}), made(spec=CANARY)])
 @pytest.mark.parametrize("keep", [False, True])
 def test_values_stay_out_of_the_preview(scene: PreviewScene, tree: Tree, keep: bool) -> None:

@@ -50,6 +50,7 @@ WRITTEN_SINCE = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 def test_predicted_migration_matches_the_recorded_result(case: dict[str, Any]) -> None:
     found = recorded(case)

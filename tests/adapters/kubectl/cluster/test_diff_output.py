@@ -65,6 +65,7 @@ def test_objects_round_trip(pairs: list[tuple[dict[str, Any] | None, dict[str, A
         assert (found.live is None, found.merged is None) == (live is None, merged is None)
 
 
+@pytest.mark.slow
 def test_strings_that_look_like_diff_lines_are_preserved() -> None:
     pairs = [
         [

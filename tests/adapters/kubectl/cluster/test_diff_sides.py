@@ -45,6 +45,7 @@ def test_reduced_sides_keep_identity_and_managed_fields(tree: dict[str, Any]) ->
             assert is_same_tree(side["metadata"].get(key), tree["metadata"].get(key))
 
 
+@pytest.mark.slow
 @for_each(HOSTILE_TEXTS)
 def test_hostile_strings_are_compared_correctly_as_values_and_keys(text: str) -> None:
     both = {"a": text, "b": 1, "c": {"d": text, "e": [text, {"f": text}]}, text: {"z": text}}

@@ -117,6 +117,7 @@ def test_part_files_are_private_and_removed_afterwards(tmp_path: Path) -> None:
     assert [file.name for file in tmp_path.iterdir()] == ["manifests.yaml"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("objects", "refused"),
     [(20, {3, 15}), (65, {64}), (300, {0, 299}), (300, {149, 150, 159}), (301, {225, 300}), (300, {299})],

@@ -131,6 +131,7 @@ def test_unusual_api_version_is_not_listed(version: str) -> None:
     assert select_objects_to_list(tuple(many(version=version))) == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "refused", [DENIED, Outcome("exited", 0, b"{"), Outcome("too-large", -9), Outcome("exited", 0, b'{"items": [1]}')]
 )

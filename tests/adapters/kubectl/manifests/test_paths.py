@@ -112,6 +112,7 @@ def test_path_missing_from_a_sparse_checkout_is_not_empty(tmp_path: Path) -> Non
     assert "the stack is empty" in said_of_empty(tmp_path, "gone")
 
 
+@pytest.mark.slow
 def test_submodule_that_is_not_checked_out_is_not_empty(tmp_path: Path) -> None:
     root = committed(tmp_path / "repo")
     git(root, "submodule", "add", str(committed(tmp_path / "theirs")), "vendor/their app")

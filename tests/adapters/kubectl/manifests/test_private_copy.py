@@ -118,6 +118,7 @@ ENCRYPTED = f"password: {CIPHERTEXT}\nsops:\n  lastmodified: x\n  mac: {CIPHERTE
 ALLOW = "{sluiceway.dev/allow-ciphertext: 'true'}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("overlay", "expected"),
     [

@@ -203,6 +203,7 @@ def test_bytes_that_kubectl_would_read_differently_are_refused(tmp_path: Path, c
     assert refusal(tmp_path, {"a.yaml": config_map("a"), "b.yaml": content}).file == "web/b.yaml"
 
 
+@pytest.mark.slow
 def test_duplicate_key_gives_a_note_with_its_location(tmp_path: Path) -> None:
     result = render(tmp_path, {"a.yaml": f"---\n{config_map('a')}data:\n  {CANARY}: 1\n  {CANARY}: 2\n"})
     assert [note.partition(": ")[0] for note in result.notes] == ["web/a.yaml:7"]

@@ -88,6 +88,7 @@ def ignored_paths(path: str, *, secret: bool = False) -> IgnoredPaths:
     return IgnoredPaths(tuple(expand_path(path)), LiveObject({"apiVersion": "v1", "kind": "Secret"}) if secret else WEB)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "manifest", "live", "expected"),
     [

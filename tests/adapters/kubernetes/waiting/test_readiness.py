@@ -1,5 +1,6 @@
 from pathlib import Path
 
+import pytest
 import yaml
 
 from sluiceway.adapters.kubernetes.waiting.findings import format_cause
@@ -8,6 +9,7 @@ from sluiceway.adapters.kubernetes.waiting.readiness import assess_readiness, ha
 from tests.adapters.kubectl.factories import live
 
 
+@pytest.mark.slow
 def test_each_status_in_the_table_has_the_expected_readiness() -> None:
     table = yaml.load(Path(__file__).with_name("readiness.yaml").read_text(encoding="utf-8"), yaml.CSafeLoader)
     for name, cases in table.items():
