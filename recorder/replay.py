@@ -14,6 +14,7 @@ from functools import partial
 from pathlib import Path
 
 from recorder import pins, store
+from recorder.file_changes import FileChangesRunner
 from recorder.inputs import InputsRunner
 from recorder.internals import Internals, InternalsRunner
 from recorder.scenarios.check import Checkouts, check_scenario
@@ -174,6 +175,7 @@ class _Replayer:
         run.player.show_values = self.scenario.show_values
         run.player.wants_values = self.scenario.values and not self.old_format
         run.player.old_format = self.old_format
+        run.lists_file_changes = bool(self.scenario.keep)
         if self.scenario.show_internals and not self.old_format:
             run.collect_internals(with_environment=self.scenario.show_environment)
         try:
@@ -272,6 +274,7 @@ class _StepRun:
         self.printed: dict[str, PrintedOutput] = defaultdict(PrintedOutput)
         self.log_lines: list[str] = []
         self.internals: Internals | None = None
+        self.lists_file_changes = False
         self._capture_inputs = capture_inputs
         self.player = Player(
             root=self.replay.root,
@@ -306,7 +309,21 @@ class _StepRun:
             if self._capture_inputs:
                 inputs = self.printed[stack.id].inputs
                 runner = InputsRunner(runner, private, inputs, mask=self.player.masker.mask)
-            yield InternalsRunner(runner, self.internals) if self.internals else runner
+            if self.internals:
+                runner = InternalsRunner(runner, self.internals)
+            if not self.lists_file_changes:
+                yield runner
+                return
+
+            # A stack whose outputs are read has no snapshot if the step selects another.
+            inputs = self.printed[self.step.stack or stack.id].inputs
+            directory = self.replay.root / stack.path
+            watching_runner = FileChangesRunner(runner, directory, inputs, self._clean)
+            yield watching_runner
+            watching_runner.list_changes("at the end")
+
+    def _clean(self, text: str) -> str:
+        return self.player.masker.mask(self._replace_temporary_paths(text))
 
     def _collect_output(self, stack: Stack, channel: Channel, text: str) -> None:
         text = make_encodable(self._replace_temporary_paths(text), "utf-8")

@@ -103,6 +103,12 @@ def _format_command(command: RecordedCommand, outputs: "_OutputFormatter") -> It
     if command.stderr:
         yield f"    stderr: {outputs.format(command.stderr, subcommand)}"
 
+    if command.written_files:
+        yield "    wrote:"
+    for name, content in command.written_files.items():
+        value = outputs.format(content, "file", indent=6) if content else "''"
+        yield f"      {format_inline(name)}: {value}"
+
 
 def _quote_argument(argument: str) -> str:
     """Quote as a shell needs it, but leave placeholders such as ``<root>`` unquoted."""
@@ -117,10 +123,10 @@ class _OutputFormatter:
         self._anchor_by_output: dict[bytes, str] = {}
         self._anchors_per_subcommand: Counter[str] = Counter()
 
-    def format(self, output: bytes, subcommand: str) -> str:
+    def format(self, output: bytes, subcommand: str, indent: int = 4) -> str:
         """Return the YAML value for ``output``. A new anchor is named after ``subcommand``."""
         if self._occurrences[output] == 1:
-            return format_block(output, indent=4)
+            return format_block(output, indent)
         if output in self._anchor_by_output:
             return f"*{self._anchor_by_output[output]}"
 
@@ -128,7 +134,7 @@ class _OutputFormatter:
         number = self._anchors_per_subcommand[subcommand]
         anchor = subcommand if number == 1 else f"{subcommand}-{number}"
         self._anchor_by_output[output] = anchor
-        return f"&{anchor} {format_block(output, indent=4)}"
+        return f"&{anchor} {format_block(output, indent)}"
 
 
 def _format_mapping(mapping: Mapping[str, str]) -> str:

@@ -26,7 +26,7 @@ _REPLAY_ADVICE = (
     "If the adapter parses a value that has a stand-in, give the stand-in a text of the same form. "
     "If a pattern replaces or sorts too much, narrow it. "
     "A replay has only the contents of files: no modes, links, empty directories, "
-    "or files that the tool wrote."
+    "or files that the tool wrote, unless the scenario lists them under keep."
 )
 
 _PLACEHOLDER_NUMBER = re.compile(r"-\d+>")
@@ -99,6 +99,9 @@ def _compare_steps(first: RecordedStep, second: RecordedStep) -> str | None:
         location = f"command {number} ({first_command.invocation})"
         if first_command.exit_code != second_command.exit_code:
             return f"{location}, in its exit code"
+
+        if first_command.written_files.keys() != second_command.written_files.keys():
+            return f"{location}, in which files it wrote"
 
         second_outputs = read_streams(second_command)
         for stream, output in read_streams(first_command).items():

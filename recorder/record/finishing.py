@@ -8,7 +8,7 @@ import json
 import re
 import time
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from itertools import chain
 from typing import Any
 
@@ -17,14 +17,14 @@ from recorder.record import volatile
 from recorder.record.kubernetes_placeholders import KubernetesPlaceholders
 from recorder.record.pace import Timeline
 from recorder.record.runner import Tape, TapedCommand
-from recorder.rules.applying import apply_rules, map_invocation, read_streams
+from recorder.rules.applying import apply_rules, map_invocation, read_streams, replace_streams
 from recorder.rules.loading import DEFAULT_RULES
 from recorder.rules.values import TakeValues, is_json, join_pieces
 from recorder.scenarios.model import Scenario
 from recorder.scenarios.steps import ActionStep
 from sluiceway.adapters.recording import RecordingRules
 from sluiceway.recordings import PathPlaceholders, RecordedCommand, RecordedStep, Recording
-from sluiceway.recordings.format import as_bytes, as_text
+from sluiceway.recordings.format import as_text
 from sluiceway.recordings.reading import read_files
 
 # A dry run keeps the resource version. The two sides of a diff have different versions only if
@@ -124,14 +124,15 @@ def _read_command(take: Take, step: TakeStep, command: TapedCommand) -> Recorded
     if _CHANGED_RESOURCE_VERSION.search(outcome.stdout):
         raise ConcurrentWriteError(f"{location}: someone wrote an object while it was read")
 
-    outputs = []
-    for output in (as_text(outcome.stdout), outcome.stderr):
+    outputs = {"stdout": as_text(outcome.stdout), "stderr": outcome.stderr}
+    outputs |= {name: as_text(content) for name, content in command.written_files.items()}
+    for name, output in outputs.items():
         if command.placeholders.contains_placeholder(output):
             raise TakeError(f"{location}: the output contains a placeholder, such as <root>")
-        outputs.append(as_bytes(take.recorder_paths.hide(command.placeholders.hide(output))))
+        outputs[name] = take.recorder_paths.hide(command.placeholders.hide(output))
 
     invocation = map_invocation(command.invocation, take.recorder_paths.hide)
-    return RecordedCommand(invocation, outcome.exit_code, *outputs)
+    return replace_streams(RecordedCommand(invocation, outcome.exit_code), outputs)
 
 
 def _collect_scenario_text(take: Take) -> str:
@@ -155,9 +156,8 @@ def _build_recorded_step(
 ) -> RecordedStep:
     recorded_commands = []
     for command in commands:
-        stdout = as_bytes(replace_built_in(as_text(command.stdout)))
-        stderr = as_bytes(replace_built_in(as_text(command.stderr)))
-        recorded_commands.append(replace(command, stdout=stdout, stderr=stderr))
+        outputs = {name: replace_built_in(text) for name, text in read_streams(command).items()}
+        recorded_commands.append(replace_streams(command, outputs))
     return RecordedStep(
         step.definition.name, step.definition.action, tuple(recorded_commands), step.files
     )

@@ -137,7 +137,7 @@ class _TakePlayer:
         if self.scenario.git:
             workdir.track_files(self.root)
 
-        tape = Tape() if step.recorded else None
+        tape = Tape(kept_globs=self.scenario.keep) if step.recorded else None
         files = read_files(self.source)
         step_variables = self._impersonate(step.user, number) | dict(step.environment)
         meanwhile = MeanwhileQueue(step.meanwhile)

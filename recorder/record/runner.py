@@ -5,6 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from recorder.record.kept_files import read_kept_files
 from sluiceway.processes import Command, Outcome, Runner, Running
 from sluiceway.recordings import Invocation, PathPlaceholders
 
@@ -21,6 +22,8 @@ class TapedCommand:
     poll_number: int = 0
     """Which poll of a wait the command belongs to, counted from 1. It is 0 for other commands."""
 
+    written_files: dict[str, bytes] = field(default_factory=dict)
+
 
 @dataclass(frozen=True, slots=True)
 class _TapedProcess:
@@ -28,9 +31,14 @@ class _TapedProcess:
 
     process: Running
     command: TapedCommand
+    kept_globs: tuple[str, ...]
+    files_before: dict[str, bytes]
 
     def wait(self) -> Outcome:
         self.command.outcome = self.process.wait()
+        for name, content in read_kept_files(self.kept_globs, self.command.placeholders).items():
+            if self.files_before.get(name) != content:
+                self.command.written_files[name] = content
         return self.command.outcome
 
 
@@ -39,6 +47,7 @@ class Tape:
     """The commands of one recorded step, in the order they were started. Thread-safe."""
 
     commands: list[TapedCommand] = field(default_factory=list)
+    kept_globs: tuple[str, ...] = ()
     _processes: list[_TapedProcess] = field(default_factory=list)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
@@ -52,7 +61,8 @@ class Tape:
             while self.commands and 0 < self.commands[-1].poll_number < taped.poll_number:
                 self.commands.pop()
 
-            process = _TapedProcess(runner.start(command), taped)
+            files_before = read_kept_files(self.kept_globs, placeholders)
+            process = _TapedProcess(runner.start(command), taped, self.kept_globs, files_before)
             self.commands.append(taped)
             self._processes.append(process)
         return process

@@ -5,7 +5,8 @@ take of a scenario results in the same text.
 """
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import chain, groupby
 
 from recorder.rules.order import LocatedMessage, SortKey, build_sort_key, list_messages, sort_runs
@@ -125,19 +126,27 @@ class _ParsedCommand:
         }
         invocation = map_invocation(self._command.invocation, replaced_words.__getitem__)
 
-        outputs = []
+        outputs = {}
         for stream, original in read_streams(self._command).items():
             pieces = sort_runs(self._runs_by_stream[stream], key)
             output = join_pieces(pieces, self._values.placeholder_for)
             if not original.endswith("\n"):
                 output = output.removesuffix("\n")
-            outputs.append(as_bytes(output))
-        return RecordedCommand(invocation, self._command.exit_code, *outputs)
+            outputs[stream] = output
+        return replace_streams(replace(self._command, invocation=invocation), outputs)
 
 
 def read_streams(command: RecordedCommand) -> dict[str, str]:
-    """Return what ``command`` printed, by the name of the stream."""
-    return {"stdout": as_text(command.stdout), "stderr": as_text(command.stderr)}
+    """Return what ``command`` printed or wrote, by the name of the stream or file."""
+    streams = {"stdout": command.stdout, "stderr": command.stderr, **command.written_files}
+    return {name: as_text(content) for name, content in streams.items()}
+
+
+def replace_streams(command: RecordedCommand, streams: Mapping[str, str]) -> RecordedCommand:
+    """Return ``command`` with other outputs, named as by ``read_streams``."""
+    files = {name: as_bytes(text) for name, text in streams.items()}
+    stdout, stderr = files.pop("stdout"), files.pop("stderr")
+    return replace(command, stdout=stdout, stderr=stderr, written_files=files)
 
 
 def map_invocation(invocation: Invocation, convert: Callable[[str], str]) -> Invocation:

@@ -36,6 +36,7 @@ _KEYS: Final = (
     "services",
     "pods",
     "git",
+    "keep",
     "showValues",
     "showInputs",
     "showInternals",
@@ -45,12 +46,22 @@ _KEYS: Final = (
     "steps",
 )
 _REQUIRED_KEYS: Final = ("description", "example", "repository", "steps")
-_DIGEST_KEYS: Final = ("example", "namespaces", "services", "pods", "git", "stacks", "steps")
+_DIGEST_KEYS: Final = (
+    "example",
+    "namespaces",
+    "services",
+    "pods",
+    "git",
+    "keep",
+    "stacks",
+    "steps",
+)
 
 _ACTIONS_WITHOUT_CLUSTER: Final = ("check", "check_version", "prepare")
 
 # The name is fixed so that every take prints the same output.
 _DEFAULT_NAMESPACE: Final = "shop"
+_KEPT_GLOB: Final = r"<[\w.-]+>[/!](?!.*\.\.)[^/].*"
 _DNS_LABEL: Final = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
 
 
@@ -81,6 +92,8 @@ class Scenario:
     """Whether snapshots have the values of ``--values``, and all that ``showValues`` could show."""
     git: bool = field(default=False, kw_only=True)
     """Whether the repo is a git checkout that tracks every file that is not ignored."""
+    keep: tuple[str, ...] = field(default=(), kw_only=True)
+    """Globs of the files that the tool writes and the adapter reads. Recordings contain them."""
     document: LocatedNode | None = field(default=None, compare=False, repr=False, kw_only=True)
 
     @classmethod
@@ -116,6 +129,7 @@ class Scenario:
             show_environment=show_environment,
             values=parse_flag(fields, "values"),
             git=parse_flag(fields, "git"),
+            keep=_parse_keep(fields.get("keep")),
             document=document,
         )
 
@@ -214,6 +228,12 @@ def _parse_namespaces(node: LocatedNode | None) -> tuple[str, ...]:
             )
         names.append(name)
     return tuple(names)
+
+
+def _parse_keep(node: LocatedNode | None) -> tuple[str, ...]:
+    problem = "a glob below a placeholder is expected, such as <root>/*/lock.json"
+    items = node.items() if node else ()
+    return tuple(item.matching(_KEPT_GLOB, problem) for item in items)
 
 
 def _parse_services(node: LocatedNode | None) -> tuple[str, ...]:

@@ -36,7 +36,7 @@ def with_changed_files(
 
 def _list_fields(command: RecordedCommand) -> list[object]:
     invocation = command.invocation
-    return [
+    fields: list[object] = [
         invocation.argv,
         invocation.cwd,
         invocation.env,
@@ -44,6 +44,9 @@ def _list_fields(command: RecordedCommand) -> list[object]:
         command.stdout,
         command.stderr,
     ]
+    if command.written_files:
+        fields.append(command.written_files)
+    return fields
 
 
 def _sha256(data: bytes) -> str:

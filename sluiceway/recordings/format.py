@@ -50,6 +50,8 @@ class RecordedCommand:
     """None if the tool could not be started."""
     stdout: bytes = field(default=b"", repr=False)
     stderr: bytes = field(default=b"", repr=False)
+    written_files: Mapping[str, bytes] = field(default_factory=dict, repr=False)
+    """What the command wrote, of the files that its scenario keeps. See ``written_files``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,7 +92,7 @@ class Recording:
         raise RecordingError(f"{self.path} has no recorded step {name!r}; it has: {names}")
 
     def outputs(self) -> Iterator[tuple[str, bytes]]:
-        """Yield a label and the content of each stdout and stderr that is not empty."""
+        """Yield a label and the content of each stdout, stderr and written file, unless empty."""
         for step in self.steps:
             for number, command in enumerate(step.commands, 1):
                 label = f"step {step.name}, command {number}"
@@ -98,6 +100,9 @@ class Recording:
                     yield f"{label}, stdout", command.stdout
                 if command.stderr:
                     yield f"{label}, stderr", command.stderr
+                for name, content in command.written_files.items():
+                    if content:
+                        yield f"{label}, {name}", content
 
 
 def as_text(data: bytes) -> str:

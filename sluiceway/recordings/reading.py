@@ -181,6 +181,10 @@ def _parse_command(node: Any) -> RecordedCommand:
         exit_code=_parse_exit_code(node),
         stdout=_parse_bytes(node.get("stdout", "")),
         stderr=_parse_bytes(node.get("stderr", "")),
+        written_files={
+            _parse_string(name): _parse_bytes(content)
+            for name, content in node.get("wrote", {}).items()
+        },
     )
 
 

@@ -13,7 +13,7 @@ from sluiceway.model.stacks import Stack
 from sluiceway.processes import STDOUT_LIMIT_MIB, Command, Outcome, Runner
 from sluiceway.processes.streams import MIB, LineSplitter, StderrFilter
 from sluiceway.processes.temp_dirs import private_directory
-from sluiceway.recordings import legacy_commands
+from sluiceway.recordings import legacy_commands, written_files
 from sluiceway.recordings.format import (
     Invocation,
     RecordedCommand,
@@ -209,6 +209,8 @@ class _ReplayedCommand:
             "exited", exit_code=answer.exit_code, stdout=stdout, stderr=stderr_text, replayed=True
         )
 
+        for name, content in answer.written_files.items():
+            written_files.restore(name, self._fill_placeholders(content), self.placeholders)
         if not self.command.is_given_up(outcome):
             self._relay_stderr(stderr)
         if self.command.shown:

@@ -164,6 +164,13 @@ def _compare_command(
         yield _STDOUT, edit
     for edit in differ.find_edits(_decode(old.stderr), _decode(new.stderr)):
         yield _STDERR, edit
+    for edit in differ.find_edits(_format_written_files(old), _format_written_files(new)):
+        yield "written files", edit
+
+
+def _format_written_files(command: RecordedCommand) -> str:
+    files = command.written_files.items()
+    return "".join(f"{name}:\n{_decode(content)}\n" for name, content in files)
 
 
 def _match_commands(

@@ -108,7 +108,7 @@ class PlanRun:
         self.messages = Messages(stack.log, "60 seconds", stack.commands.originals)
         self.digest = ""
         self.is_replayed = False
-        """Whether the output came from a recording. The file is empty then."""
+        """Whether the output came from a recording. The file is usually empty then."""
         self.is_kept = False
 
     def execute(self, *, lock: bool, quiet: bool) -> None:

@@ -18,6 +18,8 @@ def build_recording_rules(tool: Tool) -> RecordingRules:
             Fixed("seconds", r'"elapsed_seconds":(\d+)', text="0"),
             Fixed("took", r"(?:after|\[) ?((?:\d+m)?\d+s)\b"),
             Numbered("id", r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b"),
+            # A lock file has the checksum of a test provider, which differs between builds.
+            Numbered("checksum", r'"h1:([\w+/]{43}=)"'),
             Numbered("deposed", r'(?:"deposed":"|deposed object )([0-9a-f]{8})\b'),
         ],
         # The tools work on objects concurrently, so these parts of the output have no fixed order.

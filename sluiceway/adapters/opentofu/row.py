@@ -117,10 +117,10 @@ def _get_public_workspace_name(workplace: Workplace) -> str:
 def _read_lineage(run: PlanRun) -> str:
     """Return the state's lineage, and mask it. It is empty if there is no state yet."""
     lineage = read_plan_lineage(run.file)
-    # A replay has no plan file that would reveal encryption, but must run the recorded commands.
+    # A replay's empty plan file can't reveal encryption, but the recorded commands must run.
     if lineage is None or run.stack.commands.root_module.settings("encryption"):
         lineage = _pull_lineage(run)
-    elif run.is_replayed:
+    elif run.is_replayed and not lineage:
         # A recording contains all values in plain text, so a public key gives nothing away.
         return "" if has_empty_state(run.content.tree) else "replayed"
 
