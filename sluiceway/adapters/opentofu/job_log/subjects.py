@@ -234,7 +234,8 @@ def _get_provider_name(block: Block) -> str:
 
 
 def _variable_value(module: Module, variable: Block) -> Value:
-    return Value(module, variable, ("var", ".", *variable.labels))
+    # A label is a quoted string, which would not be read as part of the reference.
+    return Value(module, variable, ("var", ".", *map(str, variable.labels)))
 
 
 def _collect_code_words(block: Block, arguments: _Arguments) -> frozenset[str]:
