@@ -147,7 +147,8 @@ def _keep_stated(attributes: dict[str, Any], blocks: Sequence[Block]) -> dict[st
     for name, value in attributes.items():
         if not blocks or is_argument(blocks, name):
             # A plan never has the value of a write-only argument.
-            is_write_only = bool(blocks) and name.endswith(_WRITE_ONLY_SUFFIX)
+            is_set = any(name in block.attributes for block in blocks)
+            is_write_only = is_set and name.endswith(_WRITE_ONLY_SUFFIX)
             stated[name] = Sensitive() if is_write_only else value
         elif nested_blocks := find_blocks_for(blocks, name):
             stated[name] = _keep_stated_in_blocks(value, nested_blocks)
