@@ -15,6 +15,7 @@ from sluiceway.adapters.opentofu.outputs import find_state
 from sluiceway.adapters.opentofu.tools import TOOLS
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import join_names
 
@@ -94,4 +95,5 @@ def _list_objects(state: Tree) -> Iterator[tuple[Tree, Tree]]:
 
 def _refusal(cause: str, next_step: str, **names: str) -> StepFailed:
     what = f"The stack can't be destroyed: {cause}"
-    return StepFailed(Reason("preparation-failed", what, next_step, names=names))
+    reason = Reason("preparation-failed", what, next_step, names=names)
+    return StepFailed(Failure(reason, refused=True))

@@ -24,6 +24,7 @@ from sluiceway.adapters.opentofu.code.digests import digest
 from sluiceway.adapters.opentofu.code.modules import Module, read_text
 from sluiceway.adapters.opentofu.tools import TERRAGRUNT, TOOLS
 from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 
 _MAX_NAMED_STACKS = 3
@@ -78,9 +79,11 @@ def require_unused_state(workplace: Workplace, tools: tuple[str, ...]) -> None:
             )
             next_step = f"Destroy it in a job in which `sluiceway preview {other.id}` works."
             names = {"stack": other.id}
-            raise StepFailed(Reason("preparation-failed", what, next_step, names=names))
+            reason = Reason("preparation-failed", what, next_step, names=names)
+            raise StepFailed(Failure(reason, refused=True))
         if identity == own_identity:
-            raise StepFailed(explain_shared_state(workplace.stack, [other.id]))
+            reason = explain_shared_state(workplace.stack, [other.id])
+            raise StepFailed(Failure(reason, refused=True))
 
 
 def find_state(workplace: Workplace, stack: Stack) -> str | None:
@@ -111,18 +114,18 @@ def identify_state(stack: Stack, root: Path, environment: Mapping[str, str]) -> 
 
 def _digest_settings(workplace: Workplace, stack: Stack) -> str:
     """Return a digest that is equal only for stacks with one state. It is cached for the job."""
-    cache_key = ("state", stack.id)
-    if cache_key not in workplace.shared:
+    cache_key = ("state settings", workplace.root, stack.id)
+    if cache_key not in workplace.job_cache:
         environment = workplace.environment_of(stack)
         module = Module(workplace.root / stack.path, TOOLS[stack.tool].suffixes)
         # This job may lack the stack's env file, which may set a workspace. The state is unknown
         # then, so it must not equal any other.
         if environment is None or find_partial_backend(stack, module, environment):
-            workplace.shared[cache_key] = digest(stack.id)
+            workplace.job_cache[cache_key] = digest(stack.id)
         else:
             location = _locate_state(stack, module, environment, equal_in_doubt=False)
-            workplace.shared[cache_key] = digest(location)
-    return str(workplace.shared[cache_key])
+            workplace.job_cache[cache_key] = digest(location)
+    return str(workplace.job_cache[cache_key])
 
 
 class _Location(NamedTuple):

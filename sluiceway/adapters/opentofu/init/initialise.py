@@ -32,6 +32,7 @@ from sluiceway.adapters.opentofu.job_log.writer import LogWriter
 from sluiceway.adapters.opentofu.tools import LOCK_FILE
 from sluiceway.adapters.opentofu.wrapping import get_wrapping
 from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
 
 # Only one `init` runs at a time. Each one links the providers that earlier ones installed, and
@@ -111,7 +112,7 @@ def _check_stack(workplace: Workplace) -> None:
         raise StepFailed(file_reason)
     check_cli_args(workplace)
     if reason := check_shared_state(workplace):
-        raise StepFailed(reason)
+        raise StepFailed(Failure(reason, refused=workplace.stack.destroy))
 
 
 def _check_set_values(commands: Commands) -> None:
