@@ -175,7 +175,7 @@ errors:
     detail: not-initialised
     what: The providers that `{tool} init` installed do not fit the code
     next: >-
-      The lock file changed during the run, or does not fit this platform. Run it again; if that does not help,
+      The lock file changed during the run, or does not fit this platform. Try again; if that does not help,
       run `{tool} providers lock -platform=linux_amd64` and commit the lock file.
 
   - id: condition-failed

@@ -5,6 +5,7 @@ plain plan contains the state's old values, and a provider's update sends the wh
 applying it would reset manual changes, even those under ``ignore_changes``.
 """
 
+import shlex
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
@@ -20,7 +21,6 @@ from sluiceway.adapters.opentofu.row import build_preview
 from sluiceway.adapters.opentofu.shared_objects import check_nothing_is_shared
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.hashing import diff_hash
-from sluiceway.model.phrases import CHECK_DRIFT_AND_REPAIR
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import ToolDiff
 from sluiceway.model.rows import field_paths
@@ -122,10 +122,11 @@ def find_destructive_drift(planner: Planner, *, has_plain_plan: bool = True) -> 
 
     actions = join_names([f"{action} {address}" for action, address in extra_steps], _MAX_NAMES)
     _, first_address = extra_steps[0]
+    stack_id = shlex.quote(planner.stack.workplace.stack.id)
     return Reason(
         "tool-error",
         f"Because of changes outside the code, a deploy would {actions}",
-        f"To go ahead, {CHECK_DRIFT_AND_REPAIR.for_stack(planner.stack.workplace.stack.id)}. "
+        f"To go ahead, review and deploy the repair that `sluiceway drift {stack_id}` offers. "
         "Otherwise change the code to match the objects.",
         detail="conflict",
         names={"object": first_address},
