@@ -1,0 +1,645 @@
+format: 2
+scenario: sealed-choices
+description: What decides whether an approval covers all inputs, and which of them. Each stack is a case, and its name says which. The key is the lineage in the plan's own copy of the state. A hash changes if something that says "left out" is taken.
+repository: octo-org/shop
+cluster: none
+versions: {opentofu: v1.12.6}
+digest: sha256:651d1e49c162b7f9e17558382e62d4ef26f6711632543f997783ca4b1f3be7fa
+scenario_digest: sha256:3660c20dcc6b1c3ffce789f5f16c9630
+steps:
+- preview: preview
+  files:
+    '.git/HEAD': |
+      ref: refs/heads/main
+    cases/aliases/generated.tf.json: |-
+      {"resource": {"terraform_data": {"json": {"provider": "terraform.by[var.region]", "input": "${var.next}"}}}}
+    cases/aliases/inner/main.tf: |
+      variable "next" {}
+      provider "terraform" { alias = "own" }
+      resource "terraform_data" "plain" { input = var.next }
+      resource "terraform_data" "aliased" {
+        provider = terraform.own
+        input    = var.next
+      }
+    cases/aliases/main.tf: |
+      variable "next" { default = "0" }
+      variable "region" { default = "north" }
+      provider "terraform" { alias = "other" }
+      provider "terraform" {
+        alias    = "by"
+        for_each = toset(["north", "south"])
+      }
+      data "terraform_remote_state" "network" {
+        backend = "local"
+        config  = { path = "../../network.json" }
+      }
+      resource "terraform_data" "changes" {
+        provider = terraform.by[data.terraform_remote_state.network.outputs.region]
+        input    = var.next
+      }
+      resource "terraform_data" "stays" { provider = terraform.other }
+      module "inner" {
+        source = "./inner"
+        next   = var.next
+      }
+      output "next" { value = var.next }
+    cases/notes.txt: |-
+      counts
+    cases/own-checkout/.git/HEAD: |
+      ref: refs/heads/main
+    cases/own-checkout/main.tf: |
+      variable "next" { default = "0" }
+      resource "terraform_data" "db" {
+        triggers_replace = var.next
+        provisioner "local-exec" {
+          command = "echo ${length([for name in ["d", "c", "b", "a"] : file("../../outside/${name}.txt")])}"
+        }
+      }
+    cases/prod.tfvars.example: |-
+      counts
+    cases/provider-of-data-switched/main.tf: |
+      provider "terraform" { alias = "other" }
+      resource "terraform_data" "db" { provider = terraform.other }
+      data "terraform_remote_state" "network" {
+        provider = terraform.other
+        backend  = "local"
+        config   = { path = "../../network.json" }
+      }
+    cases/provider-renamed/main.tf: |
+      provider "terraform" { alias = "other" }
+      resource "terraform_data" "db" { provider = terraform.other }
+      resource "terraform_data" "unchanged" {}
+      module "same_name" { source = "../../modules/db" }
+    cases/provider-switched/main.tf: |
+      provider "terraform" {
+        alias    = "by"
+        for_each = toset(["north", "south"])
+      }
+      variable "next" { default = "0" }
+      resource "terraform_data" "swapped" {
+        count    = 2
+        provider = terraform.by[tostring(count.index) == var.next ? "north" : "south"]
+      }
+      resource "terraform_data" "unchanged" {}
+    cases/provisioner-in-json/main.tf.json: |
+      {"variable": {"next": {"default": 0}},
+       "resource": {"terraform_data": {"db": {"count": "${var.next}", "provisioner": {"local-exec": []}}, "plain": {"input": "${var.next}"}}}}
+    cases/provisioner-in-json/override.tf: |-
+      resource "terraform_data" "db" { input = "overridden" }
+    cases/removed-and-delete/main.tf: |-
+      # Its object is named in the other file.
+    cases/removed-and-delete/removed.tf: |
+      removed {
+        from = terraform_data.gone
+        lifecycle { destroy = true }
+        provisioner "local-exec" {
+          when    = destroy
+          command = "sh ../../scripts/run.sh"
+        }
+      }
+    cases/removed-without-delete/main.tf: |
+      variable "next" { default = "0" }
+      resource "terraform_data" "db" { input = var.next }
+      removed {
+        from = terraform_data.long_gone
+        lifecycle { destroy = true }
+        provisioner "local-exec" {
+          when    = destroy
+          command = "echo ${file("../../files/named-by-data.txt")}"
+        }
+      }
+    cases/unknown-in-replace/main.tf: |
+      variable "next" { default = "0" }
+      variable "spaces" { default = "../../files/with space's.txt" }
+      variable "parent" { default = ".." }
+      variable "command" { default = "cd ../../scripts" }
+      data "terraform_remote_state" "network" {
+        backend = "local"
+        config  = { path = "../../network.json" }
+      }
+      resource "terraform_data" "source" { input = var.next }
+      resource "terraform_data" "replaced" { triggers_replace = terraform_data.source.output }
+      resource "terraform_data" "reader" { input = length(data.terraform_remote_state.network.outputs.file) }
+      module "counted" {
+        source = "./outer"
+        count  = data.terraform_remote_state.network.outputs.count
+        unused = data.terraform_remote_state.network.outputs.first
+        passed = data.terraform_remote_state.network.outputs.second
+        shown  = data.terraform_remote_state.network.outputs.third
+      }
+      module "keyed" {
+        source   = "../../modules/db"
+        for_each = toset([data.terraform_remote_state.network.outputs.key])
+      }
+    cases/unknown-in-replace/outer/inner/main.tf: |-
+      variable "unused" {}
+    cases/unknown-in-replace/outer/main.tf: |
+      variable "unused" {}
+      variable "passed" {}
+      variable "shown" {}
+      module "inner" {
+        source = "./inner"
+        unused = var.passed
+      }
+      output "unread" { value = var.shown }
+    cases/unknown-path/data/a.txt: |-
+      counts
+    cases/unknown-path/main.tf: |
+      variable "next" { default = "0" }
+      resource "terraform_data" "db" {
+        triggers_replace = var.next
+        provisioner "local-exec" { command = "echo ${fileexists("${lower("A")}/${lower("B")}")}" }
+      }
+      resource "terraform_data" "twice" {
+        triggers_replace = var.next
+        provisioner "local-exec" { command = "echo ${fileexists("data/${lower("A")}/../${lower("B")}")}" }
+      }
+    cases/value-names-parent/main.tf: |
+      variable "next" { default = "0" }
+      resource "terraform_data" "db" { input = var.next == "0" ? "" : ".." }
+    files/named-by-data.txt: |-
+      counts
+    files/with space's.txt: |-
+      counts
+    modules/db/main.tf: |-
+      resource "terraform_data" "db" {}
+    network.json: |
+      {"version": 4, "serial": 1, "lineage": "network", "resources": [], "outputs": {
+        "region": {"value": "south", "type": "string"}, "count": {"value": 1, "type": "number"},
+        "key": {"value": "a", "type": "string"}, "file": {"value": "../../files/named-by-data.txt", "type": "string"},
+        "first": {"value": "left out", "type": "string"}, "second": {"value": "left out", "type": "string"},
+        "third": {"value": "left out", "type": "string"}}}
+    outside/a.txt: |-
+      first
+    outside/b.txt: |-
+      second
+    outside/c.txt: |-
+      third
+    outside/d.txt: |-
+      fourth
+    scripts/.terragrunt-notes: |-
+      counts
+    scripts/a.tfstates.txt: |-
+      counts
+    scripts/run.sh: |-
+      counts
+    scripts/terraform.tfstate.d/notes.txt: |-
+      left out
+    sluiceway.yaml: |
+      stacks:
+      - path: cases/*
+        tool: opentofu
+        options:
+          localState: true
+        autoDeploy:
+        - op: update
+  commands:
+  - run: tofu version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {
+        "terraform_version": "1.12.6",
+        "platform": "linux_amd64",
+        "provider_selections": {}
+      }
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/aliases
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |2
+
+      Initializing the backend...
+      Initializing modules...
+      - inner in inner
+
+      Initializing provider plugins...
+      - terraform.io/builtin/terraform is built in to OpenTofu
+
+
+      Warning: Redundant empty provider block
+
+        on inner/main.tf line 2:
+         2: provider "terraform" { alias = "own" }
+
+      Earlier versions of OpenTofu used empty provider blocks ("proxy provider
+      configurations") for child modules to declare their need to be passed a
+      provider configuration by their callers. That approach was ambiguous and is
+      now deprecated.
+
+      If you control this module, you can migrate to the new declaration syntax by
+      removing all of the empty provider "terraform" blocks and then adding or
+      updating an entry like the following to the required_providers block of
+      module.inner:
+          terraform = {
+            source = "hashicorp/terraform"
+            configuration_aliases = [
+              terraform.own,
+            ]
+          }
+
+      (and one more similar warning elsewhere)
+
+      OpenTofu has been successfully initialized!
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/aliases
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"data.terraform_remote_state.network: Refreshing...","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"data.terraform_remote_state.network","module":"","resource":"data.terraform_remote_state.network","implied_provider":"terraform","resource_type":"terraform_remote_state","resource_name":"network","resource_key":null},"action":"read"},"type":"apply_start"}
+      {"@level":"info","@message":"data.terraform_remote_state.network: Refresh complete after <took>","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"data.terraform_remote_state.network","module":"","resource":"data.terraform_remote_state.network","implied_provider":"terraform","resource_type":"terraform_remote_state","resource_name":"network","resource_key":null},"action":"read","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"module.inner.terraform_data.aliased: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"module.inner.terraform_data.aliased","module":"module.inner","resource":"terraform_data.aliased","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"aliased","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"module.inner.terraform_data.plain: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"module.inner.terraform_data.plain","module":"module.inner","resource":"terraform_data.plain","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"plain","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.changes: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.changes","module":"","resource":"terraform_data.changes","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"changes","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.json: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.json","module":"","resource":"terraform_data.json","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"json","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 4 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":4,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 1","@module":"tofu.ui","@timestamp":"<time>","outputs":{"next":{"sensitive":false,"action":"update"}},"type":"outputs"}
+      {"@level":"warn","@message":"Warning: Redundant empty provider block","@module":"tofu.ui","@timestamp":"<time>","diagnostic":{"severity":"warning","summary":"Redundant empty provider block","detail":"Earlier versions of OpenTofu used empty provider blocks (\"proxy provider configurations\") for child modules to declare their need to be passed a provider configuration by their callers. That approach was ambiguous and is now deprecated.\n\nIf you control this module, you can migrate to the new declaration syntax by removing all of the empty provider \"terraform\" blocks and then adding or updating an entry like the following to the required_providers block of module.inner:\n    terraform = {\n      source = \"hashicorp/terraform\"\n      configuration_aliases = [\n        terraform.own,\n      ]\n    }","range":{"filename":"inner/main.tf","start":{"line":2,"column":1,"byte":19},"end":{"line":2,"column":21,"byte":39}},"snippet":{"context":null,"code":"provider \"terraform\" { alias = \"own\" }","start_line":2,"highlight_start_offset":0,"highlight_end_offset":20,"values":[]}},"type":"diagnostic"}
+    wrote:
+      <plan>!tfstate: &file |
+        {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-1>","outputs":{"next":{"value":"1","type":"string"}},"resources":[{"mode":"data","type":"terraform_remote_state","name":"network","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"backend":"local","config":{"value":{"path":"../../network.json"},"type":["object",{"path":"string"}]},"defaults":null,"outputs":{"value":{"count":1,"file":"../../files/named-by-data.txt","first":"left out","key":"a","region":"south","second":"left out","third":"left out"},"type":["object",{"count":"number","file":"string","first":"string","key":"string","region":"string","second":"string","third":"string"}]},"workspace":null},"sensitive_attributes":[]}]},{"mode":"managed","type":"terraform_data","name":"changes","instances":[{"provider":"provider[\"terraform.io/builtin/terraform\"].by[\"south\"]","schema_version":0,"attributes":{"id":"<id-2>","input":{"value":"0","type":"string"},"output":{"value":"0","type":"string"},"triggers_replace":null},"sensitive_attributes":[],"dependencies":["data.terraform_remote_state.network"]}]},{"mode":"managed","type":"terraform_data","name":"json","instances":[{"provider":"provider[\"terraform.io/builtin/terraform\"].by[\"north\"]","schema_version":0,"attributes":{"id":"<id-3>","input":{"value":"0","type":"string"},"output":{"value":"0","type":"string"},"triggers_replace":null},"sensitive_attributes":[]}]},{"mode":"managed","type":"terraform_data","name":"stays","provider":"provider[\"terraform.io/builtin/terraform\"].other","instances":[{"schema_version":0,"attributes":{"id":"<id-4>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]},{"module":"module.inner","mode":"managed","type":"terraform_data","name":"aliased","provider":"module.inner.provider[\"terraform.io/builtin/terraform\"].own","instances":[{"schema_version":0,"attributes":{"id":"<id-5>","input":{"value":"0","type":"string"},"output":{"value":"0","type":"string"},"triggers_replace":null},"sensitive_attributes":[]}]},{"module":"module.inner","mode":"managed","type":"terraform_data","name":"plain","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-6>","input":{"value":"0","type":"string"},"output":{"value":"0","type":"string"},"triggers_replace":null},"sensitive_attributes":[]}]}],"check_results":null}
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/cases/aliases
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"data.terraform_remote_state.network: Refreshing...","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"data.terraform_remote_state.network","module":"","resource":"data.terraform_remote_state.network","implied_provider":"terraform","resource_type":"terraform_remote_state","resource_name":"network","resource_key":null},"action":"read"},"type":"apply_start"}
+      {"@level":"info","@message":"data.terraform_remote_state.network: Refresh complete after <took>","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"data.terraform_remote_state.network","module":"","resource":"data.terraform_remote_state.network","implied_provider":"terraform","resource_type":"terraform_remote_state","resource_name":"network","resource_key":null},"action":"read","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"module.inner.terraform_data.aliased: Refreshing state... [id=<id-5>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"module.inner.terraform_data.aliased","module":"module.inner","resource":"terraform_data.aliased","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"aliased","resource_key":null},"id_key":"id","id_value":"<id-5>"},"type":"refresh_start"}
+      {"@level":"info","@message":"module.inner.terraform_data.aliased: Refresh complete [id=<id-5>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"module.inner.terraform_data.aliased","module":"module.inner","resource":"terraform_data.aliased","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"aliased","resource_key":null},"id_key":"id","id_value":"<id-5>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"module.inner.terraform_data.plain: Refreshing state... [id=<id-6>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"module.inner.terraform_data.plain","module":"module.inner","resource":"terraform_data.plain","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"plain","resource_key":null},"id_key":"id","id_value":"<id-6>"},"type":"refresh_start"}
+      {"@level":"info","@message":"module.inner.terraform_data.plain: Refresh complete [id=<id-6>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"module.inner.terraform_data.plain","module":"module.inner","resource":"terraform_data.plain","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"plain","resource_key":null},"id_key":"id","id_value":"<id-6>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.changes: Refreshing state... [id=<id-2>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.changes","module":"","resource":"terraform_data.changes","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"changes","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.changes: Refresh complete [id=<id-2>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.changes","module":"","resource":"terraform_data.changes","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"changes","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.json: Refreshing state... [id=<id-3>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.json","module":"","resource":"terraform_data.json","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"json","resource_key":null},"id_key":"id","id_value":"<id-3>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.json: Refresh complete [id=<id-3>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.json","module":"","resource":"terraform_data.json","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"json","resource_key":null},"id_key":"id","id_value":"<id-3>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.stays: Refreshing state... [id=<id-4>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.stays","module":"","resource":"terraform_data.stays","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"stays","resource_key":null},"id_key":"id","id_value":"<id-4>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.stays: Refresh complete [id=<id-4>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.stays","module":"","resource":"terraform_data.stays","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"stays","resource_key":null},"id_key":"id","id_value":"<id-4>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"module.inner.terraform_data.aliased: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"module.inner.terraform_data.aliased","module":"module.inner","resource":"terraform_data.aliased","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"aliased","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"module.inner.terraform_data.plain: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"module.inner.terraform_data.plain","module":"module.inner","resource":"terraform_data.plain","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"plain","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.changes: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.changes","module":"","resource":"terraform_data.changes","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"changes","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.json: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.json","module":"","resource":"terraform_data.json","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"json","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 4 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":4,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 1","@module":"tofu.ui","@timestamp":"<time>","outputs":{"next":{"sensitive":false,"action":"update"}},"type":"outputs"}
+      {"@level":"warn","@message":"Warning: Redundant empty provider block","@module":"tofu.ui","@timestamp":"<time>","diagnostic":{"severity":"warning","summary":"Redundant empty provider block","detail":"Earlier versions of OpenTofu used empty provider blocks (\"proxy provider configurations\") for child modules to declare their need to be passed a provider configuration by their callers. That approach was ambiguous and is now deprecated.\n\nIf you control this module, you can migrate to the new declaration syntax by removing all of the empty provider \"terraform\" blocks and then adding or updating an entry like the following to the required_providers block of module.inner:\n    terraform = {\n      source = \"hashicorp/terraform\"\n      configuration_aliases = [\n        terraform.own,\n      ]\n    }","range":{"filename":"inner/main.tf","start":{"line":2,"column":1,"byte":19},"end":{"line":2,"column":21,"byte":39}},"snippet":{"context":null,"code":"provider \"terraform\" { alias = \"own\" }","start_line":2,"highlight_start_offset":0,"highlight_end_offset":20,"values":[]}},"type":"diagnostic"}
+    wrote:
+      <plan-refreshed>!tfstate: *file
+  - run: tofu show -json <plan-refreshed>
+    in: <root>/cases/aliases
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.12.6","variables":{"next":{"value":"1"},"region":{"value":"north"}},"planned_values":{"outputs":{"next":{"sensitive":false,"type":"string","value":"1"}},"root_module":{"resources":[{"address":"terraform_data.changes","mode":"managed","type":"terraform_data","name":"changes","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-2>","input":"1","triggers_replace":null},"sensitive_values":{}},{"address":"terraform_data.json","mode":"managed","type":"terraform_data","name":"json","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-3>","input":"1","triggers_replace":null},"sensitive_values":{}},{"address":"terraform_data.stays","mode":"managed","type":"terraform_data","name":"stays","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-4>","input":null,"output":null,"triggers_replace":null},"sensitive_values":{}}],"child_modules":[{"resources":[{"address":"module.inner.terraform_data.aliased","mode":"managed","type":"terraform_data","name":"aliased","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-5>","input":"1","triggers_replace":null},"sensitive_values":{}},{"address":"module.inner.terraform_data.plain","mode":"managed","type":"terraform_data","name":"plain","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-6>","input":"1","triggers_replace":null},"sensitive_values":{}}],"address":"module.inner"}]}},"resource_changes":[{"address":"terraform_data.changes","mode":"managed","type":"terraform_data","name":"changes","provider_name":"terraform.io/builtin/terraform","change":{"actions":["update"],"before":{"id":"<id-2>","input":"0","output":"0","triggers_replace":null},"after":{"id":"<id-2>","input":"1","triggers_replace":null},"after_unknown":{"output":true},"before_sensitive":{},"after_sensitive":{}}},{"address":"terraform_data.json","mode":"managed","type":"terraform_data","name":"json","provider_name":"terraform.io/builtin/terraform","change":{"actions":["update"],"before":{"id":"<id-3>","input":"0","output":"0","triggers_replace":null},"after":{"id":"<id-3>","input":"1","triggers_replace":null},"after_unknown":{"output":true},"before_sensitive":{},"after_sensitive":{}}},{"address":"terraform_data.stays","mode":"managed","type":"terraform_data","name":"stays","provider_name":"terraform.io/builtin/terraform","change":{"actions":["no-op"],"before":{"id":"<id-4>","input":null,"output":null,"triggers_replace":null},"after":{"id":"<id-4>","input":null,"output":null,"triggers_replace":null},"after_unknown":{},"before_sensitive":{},"after_sensitive":{}}},{"address":"module.inner.terraform_data.aliased","module_address":"module.inner","mode":"managed","type":"terraform_data","name":"aliased","provider_name":"terraform.io/builtin/terraform","change":{"actions":["update"],"before":{"id":"<id-5>","input":"0","output":"0","triggers_replace":null},"after":{"id":"<id-5>","input":"1","triggers_replace":null},"after_unknown":{"output":true},"before_sensitive":{},"after_sensitive":{}}},{"address":"module.inner.terraform_data.plain","module_address":"module.inner","mode":"managed","type":"terraform_data","name":"plain","provider_name":"terraform.io/builtin/terraform","change":{"actions":["update"],"before":{"id":"<id-6>","input":"0","output":"0","triggers_replace":null},"after":{"id":"<id-6>","input":"1","triggers_replace":null},"after_unknown":{"output":true},"before_sensitive":{},"after_sensitive":{}}}],"output_changes":{"next":{"actions":["update"],"before":"0","after":"1","after_unknown":false,"before_sensitive":false,"after_sensitive":false}},"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"outputs":{"next":{"sensitive":false,"value":"1","type":"string"}},"root_module":{"resources":[{"address":"data.terraform_remote_state.network","mode":"data","type":"terraform_remote_state","name":"network","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"backend":"local","config":{"path":"../../network.json"},"defaults":null,"outputs":{"count":1,"file":"../../files/named-by-data.txt","first":"left out","key":"a","region":"south","second":"left out","third":"left out"},"workspace":null},"sensitive_values":{"config":{},"outputs":{}}},{"address":"terraform_data.changes","mode":"managed","type":"terraform_data","name":"changes","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-2>","input":"0","output":"0","triggers_replace":null},"sensitive_values":{},"depends_on":["data.terraform_remote_state.network"]},{"address":"terraform_data.json","mode":"managed","type":"terraform_data","name":"json","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-3>","input":"0","output":"0","triggers_replace":null},"sensitive_values":{}},{"address":"terraform_data.stays","mode":"managed","type":"terraform_data","name":"stays","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-4>","input":null,"output":null,"triggers_replace":null},"sensitive_values":{}}],"child_modules":[{"resources":[{"address":"module.inner.terraform_data.aliased","mode":"managed","type":"terraform_data","name":"aliased","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-5>","input":"0","output":"0","triggers_replace":null},"sensitive_values":{}},{"address":"module.inner.terraform_data.plain","mode":"managed","type":"terraform_data","name":"plain","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-6>","input":"0","output":"0","triggers_replace":null},"sensitive_values":{}}],"address":"module.inner"}]}}},"configuration":{"provider_config":{"module.inner:terraform.own":{"name":"terraform","full_name":"terraform.io/builtin/terraform","alias":"own","module_address":"module.inner"},"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"},"terraform.by":{"name":"terraform","full_name":"terraform.io/builtin/terraform","alias":"by"},"terraform.other":{"name":"terraform","full_name":"terraform.io/builtin/terraform","alias":"other"}},"root_module":{"outputs":{"next":{"expression":{"references":["var.next"]}}},"resources":[{"address":"terraform_data.changes","mode":"managed","type":"terraform_data","name":"changes","provider_config_key":"terraform.by","expressions":{"input":{"references":["var.next"]}},"schema_version":0},{"address":"terraform_data.json","mode":"managed","type":"terraform_data","name":"json","provider_config_key":"terraform.by","expressions":{"input":{"constant_value":"${var.next}","references":["var.next"]}},"schema_version":0},{"address":"terraform_data.stays","mode":"managed","type":"terraform_data","name":"stays","provider_config_key":"terraform.other","schema_version":0},{"address":"data.terraform_remote_state.network","mode":"data","type":"terraform_remote_state","name":"network","provider_config_key":"terraform","expressions":{"backend":{"constant_value":"local"},"config":{"constant_value":{"path":"../../network.json"}}},"schema_version":0}],"module_calls":{"inner":{"source":"./inner","expressions":{"next":{"references":["var.next"]}},"module":{"resources":[{"address":"terraform_data.aliased","mode":"managed","type":"terraform_data","name":"aliased","provider_config_key":"module.inner:terraform.own","expressions":{"input":{"references":["var.next"]}},"schema_version":0},{"address":"terraform_data.plain","mode":"managed","type":"terraform_data","name":"plain","provider_config_key":"terraform","expressions":{"input":{"references":["var.next"]}},"schema_version":0}],"variables":{"next":{"required":true}}}}},"variables":{"next":{"default":"0"},"region":{"default":"north"}}}},"timestamp":"<time>","errored":false}
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/own-checkout
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &init |2
+
+      Initializing the backend...
+
+      Initializing provider plugins...
+      - terraform.io/builtin/terraform is built in to OpenTofu
+
+      OpenTofu has been successfully initialized!
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/own-checkout
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.db: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 1 to add, 0 to change, 1 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":1,"change":0,"import":0,"remove":1,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan>!tfstate: &file-2 |
+        {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-7>","outputs":{},"resources":[{"mode":"managed","type":"terraform_data","name":"db","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-8>","input":null,"output":null,"triggers_replace":{"value":"0","type":"string"}},"sensitive_attributes":[]}]}],"check_results":null}
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/cases/own-checkout
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.db: Refreshing state... [id=<id-8>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-8>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.db: Refresh complete [id=<id-8>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-8>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.db: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 1 to add, 0 to change, 1 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":1,"change":0,"import":0,"remove":1,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan-refreshed>!tfstate: *file-2
+  - run: tofu show -json <plan-refreshed>
+    in: <root>/cases/own-checkout
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.12.6","variables":{"next":{"value":"1"}},"planned_values":{"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":null,"output":null,"triggers_replace":"1"},"sensitive_values":{}}]}},"resource_changes":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","change":{"actions":["delete","create"],"before":{"id":"<id-8>","input":null,"output":null,"triggers_replace":"0"},"after":{"input":null,"output":null,"triggers_replace":"1"},"after_unknown":{"id":true},"before_sensitive":{},"after_sensitive":{},"replace_paths":[["triggers_replace"]]},"action_reason":"replace_because_cannot_update"}],"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-8>","input":null,"output":null,"triggers_replace":"0"},"sensitive_values":{}}]}}},"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_config_key":"terraform","provisioners":[{"type":"local-exec","expressions":{"command":{}}}],"expressions":{"triggers_replace":{"references":["var.next"]}},"schema_version":0}],"variables":{"next":{"default":"0"}}}},"timestamp":"<time>","errored":false}
+  - run: git -c safe.directory=<root>/cases/own-checkout -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- .
+    in: <root>/cases/own-checkout
+    stdout: "\
+      main.tf\u0000terraform.tfstate\u0000"
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/provider-of-data-switched
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/provider-of-data-switched
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"data.terraform_remote_state.network: Refreshing...","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"data.terraform_remote_state.network","module":"","resource":"data.terraform_remote_state.network","implied_provider":"terraform","resource_type":"terraform_remote_state","resource_name":"network","resource_key":null},"action":"read"},"type":"apply_start"}
+      {"@level":"info","@message":"data.terraform_remote_state.network: Refresh complete after <took>","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"data.terraform_remote_state.network","module":"","resource":"data.terraform_remote_state.network","implied_provider":"terraform","resource_type":"terraform_remote_state","resource_name":"network","resource_key":null},"action":"read","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan>!tfstate: |
+        {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-9>","outputs":{},"resources":[{"mode":"data","type":"terraform_remote_state","name":"network","provider":"provider[\"terraform.io/builtin/terraform\"].other","instances":[{"schema_version":0,"attributes":{"backend":"local","config":{"value":{"path":"../../network.json"},"type":["object",{"path":"string"}]},"defaults":null,"outputs":{"value":{"count":1,"file":"../../files/named-by-data.txt","first":"left out","key":"a","region":"south","second":"left out","third":"left out"},"type":["object",{"count":"number","file":"string","first":"string","key":"string","region":"string","second":"string","third":"string"}]},"workspace":null},"sensitive_attributes":[]}]},{"mode":"managed","type":"terraform_data","name":"db","provider":"provider[\"terraform.io/builtin/terraform\"].other","instances":[{"schema_version":0,"attributes":{"id":"<id-10>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]}],"check_results":null}
+  - run: tofu state pull
+    in: <root>/cases/provider-of-data-switched
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |+
+      {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-9>","outputs":{},"resources":[{"mode":"data","type":"terraform_remote_state","name":"network","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"backend":"local","config":{"value":{"path":"../../network.json"},"type":["object",{"path":"string"}]},"defaults":null,"outputs":{"value":{"count":1,"file":"../../files/named-by-data.txt","first":"left out","key":"a","region":"south","second":"left out","third":"left out"},"type":["object",{"count":"number","file":"string","first":"string","key":"string","region":"string","second":"string","third":"string"}]},"workspace":null},"sensitive_attributes":[]}]},{"mode":"managed","type":"terraform_data","name":"db","provider":"provider[\"terraform.io/builtin/terraform\"].other","instances":[{"schema_version":0,"attributes":{"id":"<id-10>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]}],"check_results":null}
+
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/provider-renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |2
+
+      Initializing the backend...
+      Initializing modules...
+      - same_name in ../../modules/db
+
+      Initializing provider plugins...
+      - terraform.io/builtin/terraform is built in to OpenTofu
+
+      OpenTofu has been successfully initialized!
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/provider-renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &plan |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan>!tfstate: &file-3 |
+        {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-11>","outputs":{},"resources":[{"mode":"managed","type":"terraform_data","name":"db","provider":"provider[\"terraform.io/builtin/terraform\"].other","instances":[{"schema_version":0,"attributes":{"id":"<id-12>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]},{"mode":"managed","type":"terraform_data","name":"unchanged","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-13>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]},{"module":"module.same_name","mode":"managed","type":"terraform_data","name":"db","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-14>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]}],"check_results":null}
+  - run: tofu state pull
+    in: <root>/cases/provider-renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |+
+      {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-11>","outputs":{},"resources":[{"mode":"managed","type":"terraform_data","name":"db","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-12>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]},{"mode":"managed","type":"terraform_data","name":"unchanged","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-13>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]},{"module":"module.same_name","mode":"managed","type":"terraform_data","name":"db","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-14>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]}],"check_results":null}
+
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/cases/provider-renamed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"module.same_name.terraform_data.db: Refreshing state... [id=<id-14>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"module.same_name.terraform_data.db","module":"module.same_name","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-14>"},"type":"refresh_start"}
+      {"@level":"info","@message":"module.same_name.terraform_data.db: Refresh complete [id=<id-14>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"module.same_name.terraform_data.db","module":"module.same_name","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-14>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.db: Refreshing state... [id=<id-12>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-12>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.db: Refresh complete [id=<id-12>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-12>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.unchanged: Refreshing state... [id=<id-13>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.unchanged","module":"","resource":"terraform_data.unchanged","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"unchanged","resource_key":null},"id_key":"id","id_value":"<id-13>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.unchanged: Refresh complete [id=<id-13>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.unchanged","module":"","resource":"terraform_data.unchanged","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"unchanged","resource_key":null},"id_key":"id","id_value":"<id-13>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan-refreshed>!tfstate: *file-3
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/provider-switched
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/provider-switched
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan
+    wrote:
+      <plan>!tfstate: &file-4 |
+        {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-15>","outputs":{},"resources":[{"mode":"managed","type":"terraform_data","name":"swapped","instances":[{"index_key":0,"provider":"provider[\"terraform.io/builtin/terraform\"].by[\"south\"]","schema_version":0,"attributes":{"id":"<id-16>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]},{"index_key":1,"provider":"provider[\"terraform.io/builtin/terraform\"].by[\"north\"]","schema_version":0,"attributes":{"id":"<id-17>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]},{"mode":"managed","type":"terraform_data","name":"unchanged","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-18>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]}],"check_results":null}
+  - run: tofu state pull
+    in: <root>/cases/provider-switched
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |+
+      {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-15>","outputs":{},"resources":[{"mode":"managed","type":"terraform_data","name":"swapped","instances":[{"index_key":0,"provider":"provider[\"terraform.io/builtin/terraform\"].by[\"north\"]","schema_version":0,"attributes":{"id":"<id-16>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]},{"index_key":1,"provider":"provider[\"terraform.io/builtin/terraform\"].by[\"south\"]","schema_version":0,"attributes":{"id":"<id-17>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]},{"mode":"managed","type":"terraform_data","name":"unchanged","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-18>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]}],"check_results":null}
+
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/cases/provider-switched
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.swapped[0]: Refreshing state... [id=<id-16>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.swapped[0]","module":"","resource":"terraform_data.swapped[0]","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"swapped","resource_key":0},"id_key":"id","id_value":"<id-16>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.swapped[0]: Refresh complete [id=<id-16>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.swapped[0]","module":"","resource":"terraform_data.swapped[0]","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"swapped","resource_key":0},"id_key":"id","id_value":"<id-16>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.swapped[1]: Refreshing state... [id=<id-17>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.swapped[1]","module":"","resource":"terraform_data.swapped[1]","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"swapped","resource_key":1},"id_key":"id","id_value":"<id-17>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.swapped[1]: Refresh complete [id=<id-17>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.swapped[1]","module":"","resource":"terraform_data.swapped[1]","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"swapped","resource_key":1},"id_key":"id","id_value":"<id-17>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.unchanged: Refreshing state... [id=<id-18>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.unchanged","module":"","resource":"terraform_data.unchanged","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"unchanged","resource_key":null},"id_key":"id","id_value":"<id-18>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.unchanged: Refresh complete [id=<id-18>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.unchanged","module":"","resource":"terraform_data.unchanged","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"unchanged","resource_key":null},"id_key":"id","id_value":"<id-18>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan-refreshed>!tfstate: *file-4
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/provisioner-in-json
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/provisioner-in-json
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.db[0]: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db[0]","module":"","resource":"terraform_data.db[0]","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":0},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.plain: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.plain","module":"","resource":"terraform_data.plain","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"plain","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 1 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":1,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan>!tfstate: &file-5 |
+        {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-19>","outputs":{},"resources":[{"mode":"managed","type":"terraform_data","name":"plain","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-20>","input":{"value":0,"type":"number"},"output":{"value":0,"type":"number"},"triggers_replace":null},"sensitive_attributes":[]}]}],"check_results":null}
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/cases/provisioner-in-json
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.plain: Refreshing state... [id=<id-20>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.plain","module":"","resource":"terraform_data.plain","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"plain","resource_key":null},"id_key":"id","id_value":"<id-20>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.plain: Refresh complete [id=<id-20>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.plain","module":"","resource":"terraform_data.plain","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"plain","resource_key":null},"id_key":"id","id_value":"<id-20>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.db[0]: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db[0]","module":"","resource":"terraform_data.db[0]","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":0},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.plain: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.plain","module":"","resource":"terraform_data.plain","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"plain","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 1 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":1,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan-refreshed>!tfstate: *file-5
+  - run: tofu show -json <plan-refreshed>
+    in: <root>/cases/provisioner-in-json
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.12.6","variables":{"next":{"value":"1"}},"planned_values":{"root_module":{"resources":[{"address":"terraform_data.db[0]","mode":"managed","type":"terraform_data","name":"db","index":0,"provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":"overridden","triggers_replace":null},"sensitive_values":{}},{"address":"terraform_data.plain","mode":"managed","type":"terraform_data","name":"plain","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-20>","input":"1","triggers_replace":null},"sensitive_values":{}}]}},"resource_changes":[{"address":"terraform_data.db[0]","mode":"managed","type":"terraform_data","name":"db","index":0,"provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":"overridden","triggers_replace":null},"after_unknown":{"id":true,"output":true},"before_sensitive":false,"after_sensitive":{}}},{"address":"terraform_data.plain","mode":"managed","type":"terraform_data","name":"plain","provider_name":"terraform.io/builtin/terraform","change":{"actions":["update"],"before":{"id":"<id-20>","input":0,"output":0,"triggers_replace":null},"after":{"id":"<id-20>","input":"1","triggers_replace":null},"after_unknown":{"output":true},"before_sensitive":{},"after_sensitive":{}}}],"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"root_module":{"resources":[{"address":"terraform_data.plain","mode":"managed","type":"terraform_data","name":"plain","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-20>","input":0,"output":0,"triggers_replace":null},"sensitive_values":{}}]}}},"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_config_key":"terraform","expressions":{"input":{"constant_value":"overridden"}},"schema_version":0,"count_expression":{"constant_value":"${var.next}","references":["var.next"]}},{"address":"terraform_data.plain","mode":"managed","type":"terraform_data","name":"plain","provider_config_key":"terraform","expressions":{"input":{"constant_value":"${var.next}","references":["var.next"]}},"schema_version":0}],"variables":{"next":{"default":0}}}},"timestamp":"<time>","errored":false}
+  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- cases/provisioner-in-json
+    stdout: "\
+      cases/provisioner-in-json/main.tf.json\u0000cases/provisioner-in-json/override.tf\u0000cases/provisioner-in-json/terraform.tfstate\u0000"
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/removed-and-delete
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/removed-and-delete
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.gone: Plan to delete","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.gone","module":"","resource":"terraform_data.gone","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"gone","resource_key":null},"action":"delete","reason":"delete_because_no_resource_config"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 1 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":1,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan>!tfstate: &file-6 |
+        {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-21>","outputs":{},"resources":[{"mode":"managed","type":"terraform_data","name":"gone","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-22>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[]}]}],"check_results":null}
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/cases/removed-and-delete
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.gone: Refreshing state... [id=<id-22>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.gone","module":"","resource":"terraform_data.gone","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"gone","resource_key":null},"id_key":"id","id_value":"<id-22>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.gone: Refresh complete [id=<id-22>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.gone","module":"","resource":"terraform_data.gone","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"gone","resource_key":null},"id_key":"id","id_value":"<id-22>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.gone: Plan to delete","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.gone","module":"","resource":"terraform_data.gone","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"gone","resource_key":null},"action":"delete","reason":"delete_because_no_resource_config"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 0 to change, 1 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":1,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan-refreshed>!tfstate: *file-6
+  - run: tofu show -json <plan-refreshed>
+    in: <root>/cases/removed-and-delete
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.12.6","planned_values":{"root_module":{}},"resource_changes":[{"address":"terraform_data.gone","mode":"managed","type":"terraform_data","name":"gone","provider_name":"terraform.io/builtin/terraform","change":{"actions":["delete"],"before":{"id":"<id-22>","input":null,"output":null,"triggers_replace":null},"after":null,"after_unknown":{},"before_sensitive":{},"after_sensitive":false},"action_reason":"delete_because_no_resource_config"}],"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"root_module":{"resources":[{"address":"terraform_data.gone","mode":"managed","type":"terraform_data","name":"gone","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-22>","input":null,"output":null,"triggers_replace":null},"sensitive_values":{}}]}}},"configuration":{"root_module":{}},"timestamp":"<time>","errored":false}
+  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- cases/removed-and-delete scripts
+    stdout: "\
+      cases/removed-and-delete/main.tf\u0000cases/removed-and-delete/removed.tf\u0000cases/removed-and-delete/terraform.tfstate\u0000scripts/.terragrunt-notes\u0000scripts/a.tfstates.txt\u0000scripts/run.sh\u0000scripts/terraform.tfstate.d/notes.txt\u0000"
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/removed-without-delete
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/removed-without-delete
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: &plan-2 |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.db: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan>!tfstate: &file-7 |
+        {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-23>","outputs":{},"resources":[{"mode":"managed","type":"terraform_data","name":"db","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-24>","input":{"value":"0","type":"string"},"output":{"value":"0","type":"string"},"triggers_replace":null},"sensitive_attributes":[]}]}],"check_results":null}
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/cases/removed-without-delete
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.db: Refreshing state... [id=<id-24>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-24>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.db: Refresh complete [id=<id-24>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-24>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.db: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan-refreshed>!tfstate: *file-7
+  - run: tofu show -json <plan-refreshed>
+    in: <root>/cases/removed-without-delete
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.12.6","variables":{"next":{"value":"1"}},"planned_values":{"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-24>","input":"1","triggers_replace":null},"sensitive_values":{}}]}},"resource_changes":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","change":{"actions":["update"],"before":{"id":"<id-24>","input":"0","output":"0","triggers_replace":null},"after":{"id":"<id-24>","input":"1","triggers_replace":null},"after_unknown":{"output":true},"before_sensitive":{},"after_sensitive":{}}}],"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-24>","input":"0","output":"0","triggers_replace":null},"sensitive_values":{}}]}}},"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_config_key":"terraform","expressions":{"input":{"references":["var.next"]}},"schema_version":0}],"variables":{"next":{"default":"0"}}}},"timestamp":"<time>","errored":false}
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/unknown-in-replace
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |2
+
+      Initializing the backend...
+      Initializing modules...
+      - counted in outer
+      - counted.inner in outer/inner
+      - keyed in ../../modules/db
+
+      Initializing provider plugins...
+      - terraform.io/builtin/terraform is built in to OpenTofu
+
+      OpenTofu has been successfully initialized!
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/unknown-in-replace
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"data.terraform_remote_state.network: Refreshing...","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"data.terraform_remote_state.network","module":"","resource":"data.terraform_remote_state.network","implied_provider":"terraform","resource_type":"terraform_remote_state","resource_name":"network","resource_key":null},"action":"read"},"type":"apply_start"}
+      {"@level":"info","@message":"data.terraform_remote_state.network: Refresh complete after <took>","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"data.terraform_remote_state.network","module":"","resource":"data.terraform_remote_state.network","implied_provider":"terraform","resource_type":"terraform_remote_state","resource_name":"network","resource_key":null},"action":"read","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"terraform_data.replaced: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.replaced","module":"","resource":"terraform_data.replaced","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"replaced","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.source: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.source","module":"","resource":"terraform_data.source","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"source","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 1 to add, 1 to change, 1 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":1,"change":1,"import":0,"remove":1,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan>!tfstate: &file-8 |
+        {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-25>","outputs":{},"resources":[{"mode":"data","type":"terraform_remote_state","name":"network","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"backend":"local","config":{"value":{"path":"../../network.json"},"type":["object",{"path":"string"}]},"defaults":null,"outputs":{"value":{"count":1,"file":"../../files/named-by-data.txt","first":"left out","key":"a","region":"south","second":"left out","third":"left out"},"type":["object",{"count":"number","file":"string","first":"string","key":"string","region":"string","second":"string","third":"string"}]},"workspace":null},"sensitive_attributes":[]}]},{"mode":"managed","type":"terraform_data","name":"reader","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-26>","input":{"value":29,"type":"number"},"output":{"value":29,"type":"number"},"triggers_replace":null},"sensitive_attributes":[],"dependencies":["data.terraform_remote_state.network"]}]},{"mode":"managed","type":"terraform_data","name":"replaced","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-27>","input":null,"output":null,"triggers_replace":{"value":"0","type":"string"}},"sensitive_attributes":[],"dependencies":["terraform_data.source"]}]},{"mode":"managed","type":"terraform_data","name":"source","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-28>","input":{"value":"0","type":"string"},"output":{"value":"0","type":"string"},"triggers_replace":null},"sensitive_attributes":[]}]},{"module":"module.keyed[\"a\"]","mode":"managed","type":"terraform_data","name":"db","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-29>","input":null,"output":null,"triggers_replace":null},"sensitive_attributes":[],"dependencies":["data.terraform_remote_state.network"]}]}],"check_results":null}
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/cases/unknown-in-replace
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"data.terraform_remote_state.network: Refreshing...","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"data.terraform_remote_state.network","module":"","resource":"data.terraform_remote_state.network","implied_provider":"terraform","resource_type":"terraform_remote_state","resource_name":"network","resource_key":null},"action":"read"},"type":"apply_start"}
+      {"@level":"info","@message":"data.terraform_remote_state.network: Refresh complete after <took>","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"data.terraform_remote_state.network","module":"","resource":"data.terraform_remote_state.network","implied_provider":"terraform","resource_type":"terraform_remote_state","resource_name":"network","resource_key":null},"action":"read","elapsed_seconds":0},"type":"apply_complete"}
+      {"@level":"info","@message":"module.keyed[\"a\"].terraform_data.db: Refreshing state... [id=<id-29>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"module.keyed[\"a\"].terraform_data.db","module":"module.keyed[\"a\"]","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-29>"},"type":"refresh_start"}
+      {"@level":"info","@message":"module.keyed[\"a\"].terraform_data.db: Refresh complete [id=<id-29>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"module.keyed[\"a\"].terraform_data.db","module":"module.keyed[\"a\"]","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-29>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.reader: Refreshing state... [id=<id-26>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.reader","module":"","resource":"terraform_data.reader","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"reader","resource_key":null},"id_key":"id","id_value":"<id-26>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.reader: Refresh complete [id=<id-26>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.reader","module":"","resource":"terraform_data.reader","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"reader","resource_key":null},"id_key":"id","id_value":"<id-26>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.replaced: Refreshing state... [id=<id-27>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.replaced","module":"","resource":"terraform_data.replaced","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"replaced","resource_key":null},"id_key":"id","id_value":"<id-27>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.replaced: Refresh complete [id=<id-27>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.replaced","module":"","resource":"terraform_data.replaced","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"replaced","resource_key":null},"id_key":"id","id_value":"<id-27>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.source: Refreshing state... [id=<id-28>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.source","module":"","resource":"terraform_data.source","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"source","resource_key":null},"id_key":"id","id_value":"<id-28>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.source: Refresh complete [id=<id-28>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.source","module":"","resource":"terraform_data.source","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"source","resource_key":null},"id_key":"id","id_value":"<id-28>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.replaced: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.replaced","module":"","resource":"terraform_data.replaced","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"replaced","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.source: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.source","module":"","resource":"terraform_data.source","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"source","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 1 to add, 1 to change, 1 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":1,"change":1,"import":0,"remove":1,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan-refreshed>!tfstate: *file-8
+  - run: tofu show -json <plan-refreshed>
+    in: <root>/cases/unknown-in-replace
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.12.6","variables":{"command":{"value":"cd ../../scripts"},"next":{"value":"1"},"parent":{"value":".."},"spaces":{"value":"../../files/with space's.txt"}},"planned_values":{"root_module":{"resources":[{"address":"terraform_data.reader","mode":"managed","type":"terraform_data","name":"reader","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-26>","input":29,"output":29,"triggers_replace":null},"sensitive_values":{}},{"address":"terraform_data.replaced","mode":"managed","type":"terraform_data","name":"replaced","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":null,"output":null},"sensitive_values":{}},{"address":"terraform_data.source","mode":"managed","type":"terraform_data","name":"source","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-28>","input":"1","triggers_replace":null},"sensitive_values":{}}],"child_modules":[{"resources":[{"address":"module.keyed[\"a\"].terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-29>","input":null,"output":null,"triggers_replace":null},"sensitive_values":{}}],"address":"module.keyed[\"a\"]"}]}},"resource_changes":[{"address":"terraform_data.reader","mode":"managed","type":"terraform_data","name":"reader","provider_name":"terraform.io/builtin/terraform","change":{"actions":["no-op"],"before":{"id":"<id-26>","input":29,"output":29,"triggers_replace":null},"after":{"id":"<id-26>","input":29,"output":29,"triggers_replace":null},"after_unknown":{},"before_sensitive":{},"after_sensitive":{}}},{"address":"terraform_data.replaced","mode":"managed","type":"terraform_data","name":"replaced","provider_name":"terraform.io/builtin/terraform","change":{"actions":["delete","create"],"before":{"id":"<id-27>","input":null,"output":null,"triggers_replace":"0"},"after":{"input":null,"output":null},"after_unknown":{"id":true,"triggers_replace":true},"before_sensitive":{},"after_sensitive":{},"replace_paths":[["triggers_replace"]]},"action_reason":"replace_because_cannot_update"},{"address":"terraform_data.source","mode":"managed","type":"terraform_data","name":"source","provider_name":"terraform.io/builtin/terraform","change":{"actions":["update"],"before":{"id":"<id-28>","input":"0","output":"0","triggers_replace":null},"after":{"id":"<id-28>","input":"1","triggers_replace":null},"after_unknown":{"output":true},"before_sensitive":{},"after_sensitive":{}}},{"address":"module.keyed[\"a\"].terraform_data.db","module_address":"module.keyed[\"a\"]","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","change":{"actions":["no-op"],"before":{"id":"<id-29>","input":null,"output":null,"triggers_replace":null},"after":{"id":"<id-29>","input":null,"output":null,"triggers_replace":null},"after_unknown":{},"before_sensitive":{},"after_sensitive":{}}}],"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"root_module":{"resources":[{"address":"data.terraform_remote_state.network","mode":"data","type":"terraform_remote_state","name":"network","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"backend":"local","config":{"path":"../../network.json"},"defaults":null,"outputs":{"count":1,"file":"../../files/named-by-data.txt","first":"left out","key":"a","region":"south","second":"left out","third":"left out"},"workspace":null},"sensitive_values":{"config":{},"outputs":{}}},{"address":"terraform_data.reader","mode":"managed","type":"terraform_data","name":"reader","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-26>","input":29,"output":29,"triggers_replace":null},"sensitive_values":{},"depends_on":["data.terraform_remote_state.network"]},{"address":"terraform_data.replaced","mode":"managed","type":"terraform_data","name":"replaced","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-27>","input":null,"output":null,"triggers_replace":"0"},"sensitive_values":{},"depends_on":["terraform_data.source"]},{"address":"terraform_data.source","mode":"managed","type":"terraform_data","name":"source","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-28>","input":"0","output":"0","triggers_replace":null},"sensitive_values":{}}],"child_modules":[{"resources":[{"address":"module.keyed[\"a\"].terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-29>","input":null,"output":null,"triggers_replace":null},"sensitive_values":{},"depends_on":["data.terraform_remote_state.network"]}],"address":"module.keyed[\"a\"]"}]}}},"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.reader","mode":"managed","type":"terraform_data","name":"reader","provider_config_key":"terraform","expressions":{"input":{"references":["data.terraform_remote_state.network.outputs.file","data.terraform_remote_state.network.outputs","data.terraform_remote_state.network"]}},"schema_version":0},{"address":"terraform_data.replaced","mode":"managed","type":"terraform_data","name":"replaced","provider_config_key":"terraform","expressions":{"triggers_replace":{"references":["terraform_data.source.output","terraform_data.source"]}},"schema_version":0},{"address":"terraform_data.source","mode":"managed","type":"terraform_data","name":"source","provider_config_key":"terraform","expressions":{"input":{"references":["var.next"]}},"schema_version":0},{"address":"data.terraform_remote_state.network","mode":"data","type":"terraform_remote_state","name":"network","provider_config_key":"terraform","expressions":{"backend":{"constant_value":"local"},"config":{"constant_value":{"path":"../../network.json"}}},"schema_version":0}],"module_calls":{"counted":{"source":"./outer","expressions":{"passed":{"references":["data.terraform_remote_state.network.outputs.second","data.terraform_remote_state.network.outputs","data.terraform_remote_state.network"]},"shown":{"references":["data.terraform_remote_state.network.outputs.third","data.terraform_remote_state.network.outputs","data.terraform_remote_state.network"]},"unused":{"references":["data.terraform_remote_state.network.outputs.first","data.terraform_remote_state.network.outputs","data.terraform_remote_state.network"]}},"count_expression":{"references":["data.terraform_remote_state.network.outputs.count","data.terraform_remote_state.network.outputs","data.terraform_remote_state.network"]},"module":{"outputs":{"unread":{"expression":{"references":["var.shown"]}}},"module_calls":{"inner":{"source":"./inner","expressions":{"unused":{"references":["var.passed"]}},"module":{"variables":{"unused":{"required":true}}}}},"variables":{"passed":{"required":true},"shown":{"required":true},"unused":{"required":true}}}},"keyed":{"source":"../../modules/db","for_each_expression":{"references":["data.terraform_remote_state.network.outputs.key","data.terraform_remote_state.network.outputs","data.terraform_remote_state.network"]},"module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_config_key":"terraform","schema_version":0}]}}},"variables":{"command":{"default":"cd ../../scripts"},"next":{"default":"0"},"parent":{"default":".."},"spaces":{"default":"../../files/with space's.txt"}}}},"relevant_attributes":[{"resource":"data.terraform_remote_state.network","attribute":["outputs","third"]},{"resource":"terraform_data.source","attribute":["output"]}],"timestamp":"<time>","errored":false}
+  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- .
+    stdout: "\
+      cases/aliases/generated.tf.json\u0000cases/aliases/inner/main.tf\u0000cases/aliases/main.tf\u0000cases/aliases/terraform.tfstate\u0000cases/notes.txt\u0000cases/own-checkout/main.tf\u0000cases/own-checkout/terraform.tfstate\u0000cases/prod.tfvars.example\u0000cases/provider-of-data-switched/main.tf\u0000cases/provider-of-data-switched/terraform.tfstate\u0000cases/provider-renamed/main.tf\u0000cases/provider-renamed/terraform.tfstate\u0000cases/provider-switched/main.tf\u0000cases/provider-switched/terraform.tfstate\u0000cases/provisioner-in-json/main.tf.json\u0000cases/provisioner-in-json/override.tf\u0000cases/provisioner-in-json/terraform.tfstate\u0000cases/removed-and-delete/main.tf\u0000cases/removed-and-delete/removed.tf\u0000cases/removed-and-delete/terraform.tfstate\u0000cases/removed-without-delete/main.tf\u0000cases/removed-without-delete/terraform.tfstate\u0000cases/unknown-in-replace/main.tf\u0000cases/unknown-in-replace/outer/inner/main.tf\u0000cases/unknown-in-replace/outer/main.tf\u0000cases/unknown-in-replace/terraform.tfstate\u0000cases/unknown-path/data/a.txt\u0000cases/unknown-path/main.tf\u0000cases/unknown-path/terraform.tfstate\u0000cases/value-names-parent/main.tf\u0000cases/value-names-parent/terraform.tfstate\u0000files/named-by-data.txt\u0000files/with space's.txt\u0000modules/db/main.tf\u0000network.json\u0000outside/a.txt\u0000outside/b.txt\u0000outside/c.txt\u0000outside/d.txt\u0000scripts/.terragrunt-notes\u0000scripts/a.tfstates.txt\u0000scripts/run.sh\u0000scripts/terraform.tfstate.d/notes.txt\u0000sluiceway.yaml\u0000"
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/unknown-path
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/unknown-path
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.db: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.twice: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.twice","module":"","resource":"terraform_data.twice","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"twice","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 2 to add, 0 to change, 2 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":2,"change":0,"import":0,"remove":2,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan>!tfstate: &file-9 |
+        {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-30>","outputs":{},"resources":[{"mode":"managed","type":"terraform_data","name":"db","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-31>","input":null,"output":null,"triggers_replace":{"value":"0","type":"string"}},"sensitive_attributes":[]}]},{"mode":"managed","type":"terraform_data","name":"twice","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-32>","input":null,"output":null,"triggers_replace":{"value":"0","type":"string"}},"sensitive_attributes":[]}]}],"check_results":null}
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/cases/unknown-path
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.db: Refreshing state... [id=<id-31>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-31>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.db: Refresh complete [id=<id-31>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-31>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.twice: Refreshing state... [id=<id-32>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.twice","module":"","resource":"terraform_data.twice","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"twice","resource_key":null},"id_key":"id","id_value":"<id-32>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.twice: Refresh complete [id=<id-32>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.twice","module":"","resource":"terraform_data.twice","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"twice","resource_key":null},"id_key":"id","id_value":"<id-32>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.db: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"terraform_data.twice: Plan to replace","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.twice","module":"","resource":"terraform_data.twice","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"twice","resource_key":null},"action":"replace","reason":"cannot_update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 2 to add, 0 to change, 2 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":2,"change":0,"import":0,"remove":2,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan-refreshed>!tfstate: *file-9
+  - run: tofu show -json <plan-refreshed>
+    in: <root>/cases/unknown-path
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.12.6","variables":{"next":{"value":"1"}},"planned_values":{"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":null,"output":null,"triggers_replace":"1"},"sensitive_values":{}},{"address":"terraform_data.twice","mode":"managed","type":"terraform_data","name":"twice","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":null,"output":null,"triggers_replace":"1"},"sensitive_values":{}}]}},"resource_changes":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","change":{"actions":["delete","create"],"before":{"id":"<id-31>","input":null,"output":null,"triggers_replace":"0"},"after":{"input":null,"output":null,"triggers_replace":"1"},"after_unknown":{"id":true},"before_sensitive":{},"after_sensitive":{},"replace_paths":[["triggers_replace"]]},"action_reason":"replace_because_cannot_update"},{"address":"terraform_data.twice","mode":"managed","type":"terraform_data","name":"twice","provider_name":"terraform.io/builtin/terraform","change":{"actions":["delete","create"],"before":{"id":"<id-32>","input":null,"output":null,"triggers_replace":"0"},"after":{"input":null,"output":null,"triggers_replace":"1"},"after_unknown":{"id":true},"before_sensitive":{},"after_sensitive":{},"replace_paths":[["triggers_replace"]]},"action_reason":"replace_because_cannot_update"}],"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-31>","input":null,"output":null,"triggers_replace":"0"},"sensitive_values":{}},{"address":"terraform_data.twice","mode":"managed","type":"terraform_data","name":"twice","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-32>","input":null,"output":null,"triggers_replace":"0"},"sensitive_values":{}}]}}},"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_config_key":"terraform","provisioners":[{"type":"local-exec","expressions":{"command":{}}}],"expressions":{"triggers_replace":{"references":["var.next"]}},"schema_version":0},{"address":"terraform_data.twice","mode":"managed","type":"terraform_data","name":"twice","provider_config_key":"terraform","provisioners":[{"type":"local-exec","expressions":{"command":{}}}],"expressions":{"triggers_replace":{"references":["var.next"]}},"schema_version":0}],"variables":{"next":{"default":"0"}}}},"timestamp":"<time>","errored":false}
+  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- cases/unknown-path
+    stdout: "\
+      cases/unknown-path/data/a.txt\u0000cases/unknown-path/main.tf\u0000cases/unknown-path/terraform.tfstate\u0000"
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/value-names-parent
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/value-names-parent
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *plan-2
+    wrote:
+      <plan>!tfstate: &file-10 |
+        {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-33>","outputs":{},"resources":[{"mode":"managed","type":"terraform_data","name":"db","provider":"provider[\"terraform.io/builtin/terraform\"]","instances":[{"schema_version":0,"attributes":{"id":"<id-34>","input":{"value":"","type":"string"},"output":{"value":"","type":"string"},"triggers_replace":null},"sensitive_attributes":[]}]}],"check_results":null}
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/cases/value-names-parent
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.db: Refreshing state... [id=<id-34>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-34>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.db: Refresh complete [id=<id-34>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"id_key":"id","id_value":"<id-34>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.db: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.db","module":"","resource":"terraform_data.db","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"db","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+    wrote:
+      <plan-refreshed>!tfstate: *file-10
+  - run: tofu show -json <plan-refreshed>
+    in: <root>/cases/value-names-parent
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.12.6","variables":{"next":{"value":"1"}},"planned_values":{"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-34>","input":"..","triggers_replace":null},"sensitive_values":{}}]}},"resource_changes":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","change":{"actions":["update"],"before":{"id":"<id-34>","input":"","output":"","triggers_replace":null},"after":{"id":"<id-34>","input":"..","triggers_replace":null},"after_unknown":{"output":true},"before_sensitive":{},"after_sensitive":{}}}],"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-34>","input":"","output":"","triggers_replace":null},"sensitive_values":{}}]}}},"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.db","mode":"managed","type":"terraform_data","name":"db","provider_config_key":"terraform","expressions":{"input":{"references":["var.next"]}},"schema_version":0}],"variables":{"next":{"default":"0"}}}},"timestamp":"<time>","errored":false}
+  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- cases
+    stdout: "\
+      cases/aliases/generated.tf.json\u0000cases/aliases/inner/main.tf\u0000cases/aliases/main.tf\u0000cases/aliases/terraform.tfstate\u0000cases/notes.txt\u0000cases/own-checkout/main.tf\u0000cases/own-checkout/terraform.tfstate\u0000cases/prod.tfvars.example\u0000cases/provider-of-data-switched/main.tf\u0000cases/provider-of-data-switched/terraform.tfstate\u0000cases/provider-renamed/main.tf\u0000cases/provider-renamed/terraform.tfstate\u0000cases/provider-switched/main.tf\u0000cases/provider-switched/terraform.tfstate\u0000cases/provisioner-in-json/main.tf.json\u0000cases/provisioner-in-json/override.tf\u0000cases/provisioner-in-json/terraform.tfstate\u0000cases/removed-and-delete/main.tf\u0000cases/removed-and-delete/removed.tf\u0000cases/removed-and-delete/terraform.tfstate\u0000cases/removed-without-delete/main.tf\u0000cases/removed-without-delete/terraform.tfstate\u0000cases/unknown-in-replace/main.tf\u0000cases/unknown-in-replace/outer/inner/main.tf\u0000cases/unknown-in-replace/outer/main.tf\u0000cases/unknown-in-replace/terraform.tfstate\u0000cases/unknown-path/data/a.txt\u0000cases/unknown-path/main.tf\u0000cases/unknown-path/terraform.tfstate\u0000cases/value-names-parent/main.tf\u0000cases/value-names-parent/terraform.tfstate\u0000"
