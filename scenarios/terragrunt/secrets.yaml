@@ -33,6 +33,7 @@ steps:
     text: |
       locals {
         token  = upper(yamldecode(sops_decrypt_file("${get_terragrunt_dir()}/secrets.yaml")).password)
+        again  = try(sops_decrypt_file("secrets.yaml"), "")
         absent = try(sops_decrypt_file(get_env("ABSENT")), "")
       }
       remote_state {
@@ -52,14 +53,19 @@ steps:
         second  = local.size + 1
         renamed = length(include.common.locals.token)
         bundled = ["derived-a-${local.size}", "derived-b-${local.size}"]
-        bundle  = { bundled = local.bundled }
+        bundle  = { bundled = local.bundled, in_a_local = "derived-o-${local.size}", plain_in_a_local = "plain-too" }
+        common  = include.common.locals
         public  = "plain-local"
       }
-      inputs = merge(local.file, local.bundle, merge({ nested_merge = "derived-c-${local.size}" }), {
+      inputs = merge(local.file, local.bundle, merge({ nested_merge = "derived-c-${local.size}" }),
+        merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge({ deep_merge = "derived-s-${local.size}" }))))))))))))))))))), {
         direct       = "direct-${length(sops_decrypt_file("secrets.yaml"))}"
         chained      = "derived-d-${local.second}"
         from_include = "derived-e-${local.renamed}"
         all_locals   = "all-locals-${length(include.common.locals)}"
+        via_all      = "derived-p-${length(local.common.token)}"
+        indexed      = { a = "derived-q-${local.size}" }["a"]
+        converted    = tomap({ name = "beside-a-secret", value = "derived-r-${local.size}" })
         plain        = upper(local.public)
         word         = "local"
         version      = "key-of-sops-itself"
@@ -92,6 +98,9 @@ steps:
       variable "password" {}
       variable "hosts" {}
       variable "bundled" {}
+      variable "in_a_local" {}
+      variable "plain_in_a_local" {}
+      variable "via_all" {}
       resource "terraform_data" "all" {
         input = {
           direct = var.direct
@@ -110,6 +119,9 @@ steps:
           from_file = var.password
           hosts = var.hosts
           bundled = var.bundled
+          in_a_local = var.in_a_local
+          plain_in_a_local = var.plain_in_a_local
+          via_all = var.via_all
         }
       }
 

@@ -31,11 +31,11 @@ def list_secret_inputs(
         return
 
     tracer = _Tracer(files, secret_outputs)
-    entries = [
-        entry
-        for file in files.all_files
-        for entry in _list_entries(file.body.attributes.get("inputs", ()))
-    ]
+    entries: list[tuple[str, Expression]] = []
+    for file in files.all_files:
+        # The entries of a local may be inputs too, as in `inputs = merge(local.common, …)`.
+        for expression in (file.body.attributes.get("inputs", ()), *file.locals.values()):
+            entries += _list_entries(expression)
     for name, expression in entries:
         if text := variables.get(f"TF_VAR_{name}"):
             yield from tracer.find_secrets(expression, _parse(text), text)
@@ -53,6 +53,7 @@ class _Tracer:
         self._secret_outputs = secret_outputs
         self.secret_locals: set[str] = set()
 
+        # The locals that read each local. Those under the empty name take all locals of a file.
         readers: dict[str, list[str]] = {}
         pending = []
         for file in files.all_files:
@@ -60,12 +61,12 @@ class _Tracer:
                 if self._is_secret(expression):
                     pending.append(name)
                 for word, path in _list_references(expression):
-                    if word in ("local", "locals") and path:
-                        readers.setdefault(path[0], []).append(name)
+                    if word in ("local", "locals"):
+                        readers.setdefault(path[0] if path else "", []).append(name)
         while pending:
             name = pending.pop()
             self.secret_locals.add(name)
-            pending += readers.pop(name, ())
+            pending += [*readers.pop(name, ()), *readers.pop("", ())]
 
     def find_secrets(
         self, expression: Expression, value: Any, text: str = "", depth: int = 0
