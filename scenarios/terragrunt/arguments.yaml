@@ -12,6 +12,7 @@ steps:
   - {write: required.tfvars, text: 'name = "required"'}
   - {write: optional.tfvars, text: 'parent = "optional"'}
   - {write: scripts/check.sh, text: 'echo checked'}
+  - {write: scripts/check.ps1, text: 'Write-Output checked'}
   - {write: scripts/report.txt, text: 'A hook may write this file.'}
 
   # The tool runs by itself.
@@ -21,6 +22,7 @@ steps:
         path           = find_in_parent_folders("root.hcl")
         merge_strategy = "deep"
       }
+      # In a comment, run_cmd is no call.
       prevent_destroy = true
       exclude {
         if      = true
@@ -99,7 +101,8 @@ steps:
       terraform {
         before_hook "e-on-init" {
           commands = ["init"]
-          execute  = ["/bin/sh", "${get_terragrunt_dir()}/../../scripts/check.sh", "../../scripts/report.txt"]
+          execute  = ["/bin/sh", "${get_terragrunt_dir()}/../../scripts/check.sh", "../../scripts/report.txt",
+            "../../scripts/check.ps1"]
         }
         before_hook "d-on-read" {
           commands = ["terragrunt-read-config"]
@@ -159,7 +162,6 @@ steps:
         path           = find_in_parent_folders("root.hcl")
         merge_strategy = "deep"
       }
-      # The word run_cmd is no call.
       errors {
         ignore "all" { ignorable_errors = [".*"] }
       }
@@ -167,6 +169,21 @@ steps:
         before_hook "lint" {
           commands = ["plan"]
           execute  = ["true"]
+        }
+      }
+  - write: cases/failure-of-hook-ignored/terragrunt.hcl
+    text: |
+      include {
+        path           = find_in_parent_folders("root.hcl")
+        merge_strategy = "deep"
+      }
+      errors {
+        ignore "all" { ignorable_errors = [".*"] }
+      }
+      terraform {
+        before_hook "keeps-the-tool-from-running" {
+          commands = ["plan"]
+          execute  = ["false"]
         }
       }
   - write: cases/tool-and-hook-fail/terragrunt.hcl
@@ -182,6 +199,12 @@ steps:
           run_on_error = true
         }
       }
+      generate "error" {
+        path      = "error.tf"
+        if_exists = "overwrite"
+        contents  = "locals { number = tonumber(var.name) }"
+      }
+      inputs = { name = "no-number" }
 
   # Refused before the tool plans.
   - write: cases/excluded-from-init/terragrunt.hcl

@@ -3,7 +3,7 @@ description: >-
   describes. At the end, a unit is not destroyed while another has a copy of its state.
 example: terragrunt-basic
 repository: octo-org/shop
-showInternals: true
+showEnvironment: true
 values: true
 stacks:
   - {path: live/network, tool: terragrunt}

@@ -129,7 +129,12 @@ steps:
       }
   - write: cases/block-in-no-known-file/terragrunt.hcl
     text: |
-      locals { a = read_terragrunt_config("../../${lower("MODULE")}.hcl") }
+      locals {
+        a = read_terragrunt_config("../../${lower("MODULE")}.hcl")
+        # What a command prints is no part of Terragrunt's answer.
+        noise = run_cmd("printf", "[\\n  {\\n\\n==> file <==\\n")
+        read  = read_terragrunt_config("../../${lower("UNMOCKED")}.hcl")
+      }
       inputs = { name = try(local.a.dependency.ghost.outputs.id, "") }
 
   # Units that depend on the command

@@ -82,7 +82,10 @@ steps:
   - write: readers/uses-nothing-of-broken/terragrunt.hcl
     text: |
       include { path = "../../root.hcl" }
-      dependency "broken" { config_path = "../../sources/broken" }
+      dependency "broken" {
+        config_path                             = "../../sources/broken"
+        mock_outputs_allowed_terraform_commands = ["plan"]
+      }
       inputs = { name = "case" }
   - write: readers/mock-of-broken/terragrunt.hcl
     text: |

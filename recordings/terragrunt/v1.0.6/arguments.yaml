@@ -4,8 +4,8 @@ description: 'Hooks, extra arguments, programs and backends: what goes through T
 repository: octo-org/shop
 cluster: none
 versions: {terragrunt: v1.0.6}
-digest: sha256:2e06138684cb12ed81ee369547e12a9d71f3cc54a9feab6667004896d948297a
-scenario_digest: sha256:d2d4da6a9f7a9ef8c684ef9bf43d9101
+digest: sha256:7dd146c8213ff7075e7654b54b8b1eb1330f2b9a80888254f27dce67cf4eb919
+scenario_digest: sha256:00d912eb07a399961d9079f445dc41c3
 steps:
 - preview: preview
   files:
@@ -20,6 +20,7 @@ steps:
         path           = find_in_parent_folders("root.hcl")
         merge_strategy = "deep"
       }
+      # In a comment, run_cmd is no call.
       prevent_destroy = true
       exclude {
         if      = true
@@ -63,7 +64,6 @@ steps:
         path           = find_in_parent_folders("root.hcl")
         merge_strategy = "deep"
       }
-      # The word run_cmd is no call.
       errors {
         ignore "all" { ignorable_errors = [".*"] }
       }
@@ -71,6 +71,20 @@ steps:
         before_hook "lint" {
           commands = ["plan"]
           execute  = ["true"]
+        }
+      }
+    cases/failure-of-hook-ignored/terragrunt.hcl: |
+      include {
+        path           = find_in_parent_folders("root.hcl")
+        merge_strategy = "deep"
+      }
+      errors {
+        ignore "all" { ignorable_errors = [".*"] }
+      }
+      terraform {
+        before_hook "keeps-the-tool-from-running" {
+          commands = ["plan"]
+          execute  = ["false"]
         }
       }
     cases/flag-for-apply/terragrunt.hcl: |
@@ -109,7 +123,8 @@ steps:
       terraform {
         before_hook "e-on-init" {
           commands = ["init"]
-          execute  = ["/bin/sh", "${get_terragrunt_dir()}/../../scripts/check.sh", "../../scripts/report.txt"]
+          execute  = ["/bin/sh", "${get_terragrunt_dir()}/../../scripts/check.sh", "../../scripts/report.txt",
+            "../../scripts/check.ps1"]
         }
         before_hook "d-on-read" {
           commands = ["terragrunt-read-config"]
@@ -214,6 +229,12 @@ steps:
           run_on_error = true
         }
       }
+      generate "error" {
+        path      = "error.tf"
+        if_exists = "overwrite"
+        contents  = "locals { number = tonumber(var.name) }"
+      }
+      inputs = { name = "no-number" }
     live/app/terragrunt.hcl: |
       include "root" {
         path = find_in_parent_folders("root.hcl")
@@ -280,6 +301,8 @@ steps:
       }
 
       inputs = { team = "shop" }
+    scripts/check.ps1: |-
+      Write-Output checked
     scripts/check.sh: |-
       echo checked
     scripts/report.txt: |-
@@ -418,9 +441,31 @@ steps:
   - run: terragrunt run -- plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/cases/failure-ignored
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <private>/module/88083d95b7b0/data, TF_IN_AUTOMATION: '1'}
-    stdout: &run-4 |
+    stdout: |
       {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
       {"@level":"error","@message":"Error: No value for required variable","@module":"terraform.ui","@timestamp":"<time>","diagnostic":{"severity":"error","summary":"No value for required variable","detail":"The root module input variable \"name\" is not set, and has no default value. Use a -var or -var-file command line argument to provide a value for this variable.","range":{"filename":"main.tf","start":{"line":2,"column":1,"byte":34},"end":{"line":2,"column":16,"byte":49}},"snippet":{"context":null,"code":"variable \"name\" { type = string }","start_line":2,"highlight_start_offset":0,"highlight_end_offset":15,"values":[]}},"type":"diagnostic"}
+  - run: terragrunt render --json --write --out=<private>/rendered.json
+    in: <root>/cases/failure-of-hook-ignored
+    stdout: |2
+
+      ==> file <==
+      {"dependencies":null,"dependency":{},"download_dir":"","errors":{"ignore":[{"ignorable_errors":[".*"],"message":"","name":"all","signals":{}}],"retry":null},"feature":{},"generate":{},"iam_assume_role_duration":null,"iam_assume_role_session_name":"","iam_role":"","iam_web_identity_token":"","inputs":{"team":"shop"},"locals":null,"remote_state":{"backend":"local","config":{"path":"<root>/states/failure-of-hook-ignored.tfstate"},"disable_dependency_optimization":false,"disable_init":false,"encryption":null,"generate":{"if_exists":"overwrite","path":"backend.tf"}},"terraform":{"after_hook":{},"before_hook":{"keeps-the-tool-from-running":{"commands":["plan"],"execute":["false"],"if":null,"name":"keeps-the-tool-from-running","run_on_error":null,"suppress_stdout":null,"working_dir":null}},"copy_terraform_lock_file":null,"error_hook":{},"exclude_from_copy":null,"extra_arguments":{},"include_in_copy":null,"source":"<root>/modules//part"},"terraform_binary":"","terraform_version_constraint":"","terragrunt_version_constraint":""}
+  - run: terragrunt run -- init
+    in: <root>/cases/failure-of-hook-ignored
+    stdout: |2
+
+      ==> file <==
+      {"directory": "unit-5/source/part", "backend": [], "environment": {"TF_VAR_team": "shop", "TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform {\n  backend \"local\" {\n    path = \"<root>/states/failure-of-hook-ignored.tfstate\"\n  }\n}\n", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n"}}
+  - run: terraform init -input=false -no-color
+    in: <root>/cases/failure-of-hook-ignored
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *run
+  - run: terragrunt run -- plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/failure-of-hook-ignored
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <private>/module/88083d95b7b0/data, TF_IN_AUTOMATION: '1'}
+    stderr: |
+      Hook "keeps-the-tool-from-running" (command: false) exited with non-zero exit code 1
+      Errors encountered running before_hooks. Not running 'terraform'.
   - run: terragrunt render --json --write --out=<private>/rendered.json
     in: <root>/cases/flag-for-apply
     stdout: |2
@@ -432,17 +477,17 @@ steps:
     stdout: &render-2 |2
 
       ==> file <==
-      {"dependencies":null,"dependency":{},"download_dir":"","feature":{},"generate":{"backend":{"comment_prefix":"# ","contents":"{\"locals\":{\"beside\":1},\"terraform\":{\"backend\":{\"local\":{}}}}","disable":false,"disable_signature":true,"hcl_fmt":null,"if_disabled":"skip","if_exists":"overwrite","path":"backend.tf.json"},"variables":{"comment_prefix":"# ","contents":"terraform { required_version = \"\u003e= 1\" }\nvariable \"hidden\" { sensitive = true }\nvariable \"directory\" {}\n","disable":false,"disable_signature":false,"hcl_fmt":null,"if_disabled":"skip","if_exists":"overwrite","path":"variables.tf"}},"iam_assume_role_duration":null,"iam_assume_role_session_name":"","iam_role":"","iam_web_identity_token":"","inputs":{"directory":"<root>/cases/hooks","hidden":"CANARY-secret-input","name":"hooks","team":"shop"},"locals":null,"remote_state":{"backend":"local","config":{"path":"<root>/cases/hooks/own.tfstate"},"disable_dependency_optimization":false,"disable_init":false,"encryption":null,"generate":null},"terraform":{"after_hook":{"c-on-apply":{"commands":["apply","get"],"execute":["true"],"if":null,"name":"c-on-apply","run_on_error":null,"suppress_stdout":null,"working_dir":null}},"before_hook":{"a-switched-off":{"commands":["plan"],"execute":["false"],"if":false,"name":"a-switched-off","run_on_error":null,"suppress_stdout":null,"working_dir":null},"d-on-read":{"commands":["terragrunt-read-config"],"execute":["true"],"if":null,"name":"d-on-read","run_on_error":null,"suppress_stdout":null,"working_dir":null},"e-on-init":{"commands":["init"],"execute":["/bin/sh","<root>/cases/hooks/../../scripts/check.sh","../../scripts/report.txt"],"if":null,"name":"e-on-init","run_on_error":null,"suppress_stdout":null,"working_dir":null}},"copy_terraform_lock_file":null,"error_hook":{"b-on-error":{"commands":["apply"],"execute":["true"],"name":"b-on-error","on_errors":[".*"],"suppress_stdout":null,"working_dir":null}},"exclude_from_copy":null,"extra_arguments":{},"include_in_copy":null,"source":"../../modules/part"},"terraform_binary":"","terraform_version_constraint":"","terragrunt_version_constraint":""}
+      {"dependencies":null,"dependency":{},"download_dir":"","feature":{},"generate":{"backend":{"comment_prefix":"# ","contents":"{\"locals\":{\"beside\":1},\"terraform\":{\"backend\":{\"local\":{}}}}","disable":false,"disable_signature":true,"hcl_fmt":null,"if_disabled":"skip","if_exists":"overwrite","path":"backend.tf.json"},"variables":{"comment_prefix":"# ","contents":"terraform { required_version = \"\u003e= 1\" }\nvariable \"hidden\" { sensitive = true }\nvariable \"directory\" {}\n","disable":false,"disable_signature":false,"hcl_fmt":null,"if_disabled":"skip","if_exists":"overwrite","path":"variables.tf"}},"iam_assume_role_duration":null,"iam_assume_role_session_name":"","iam_role":"","iam_web_identity_token":"","inputs":{"directory":"<root>/cases/hooks","hidden":"CANARY-secret-input","name":"hooks","team":"shop"},"locals":null,"remote_state":{"backend":"local","config":{"path":"<root>/cases/hooks/own.tfstate"},"disable_dependency_optimization":false,"disable_init":false,"encryption":null,"generate":null},"terraform":{"after_hook":{"c-on-apply":{"commands":["apply","get"],"execute":["true"],"if":null,"name":"c-on-apply","run_on_error":null,"suppress_stdout":null,"working_dir":null}},"before_hook":{"a-switched-off":{"commands":["plan"],"execute":["false"],"if":false,"name":"a-switched-off","run_on_error":null,"suppress_stdout":null,"working_dir":null},"d-on-read":{"commands":["terragrunt-read-config"],"execute":["true"],"if":null,"name":"d-on-read","run_on_error":null,"suppress_stdout":null,"working_dir":null},"e-on-init":{"commands":["init"],"execute":["/bin/sh","<root>/cases/hooks/../../scripts/check.sh","../../scripts/report.txt","../../scripts/check.ps1"],"if":null,"name":"e-on-init","run_on_error":null,"suppress_stdout":null,"working_dir":null}},"copy_terraform_lock_file":null,"error_hook":{"b-on-error":{"commands":["apply"],"execute":["true"],"name":"b-on-error","on_errors":[".*"],"suppress_stdout":null,"working_dir":null}},"exclude_from_copy":null,"extra_arguments":{},"include_in_copy":null,"source":"../../modules/part"},"terraform_binary":"","terraform_version_constraint":"","terragrunt_version_constraint":""}
   - run: terragrunt run -- validate
     in: <root>/cases/hooks
-    stdout: &run-5 |2
+    stdout: &run-4 |2
 
       ==> file <==
-      {"directory": "unit-5/source", "backend": [], "environment": {"TF_VAR_directory": "<root>/cases/hooks", "TF_VAR_hidden": "CANARY-secret-input", "TF_VAR_name": "hooks", "TF_VAR_team": "shop", "TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf.json": "{\"locals\":{\"beside\":1},\"terraform\":{\"backend\":{\"local\":{}}}}", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n", "variables.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform { required_version = \">= 1\" }\nvariable \"hidden\" { sensitive = true }\nvariable \"directory\" {}\n"}}
+      {"directory": "unit-6/source", "backend": [], "environment": {"TF_VAR_directory": "<root>/cases/hooks", "TF_VAR_hidden": "CANARY-secret-input", "TF_VAR_name": "hooks", "TF_VAR_team": "shop", "TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf.json": "{\"locals\":{\"beside\":1},\"terraform\":{\"backend\":{\"local\":{}}}}", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n", "variables.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform { required_version = \">= 1\" }\nvariable \"hidden\" { sensitive = true }\nvariable \"directory\" {}\n"}}
   - run: terragrunt run -- init -input=false -no-color
     in: <root>/cases/hooks
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <private>/module/88083d95b7b0/data, TF_IN_AUTOMATION: '1'}
-    stdout: &run-6 |
+    stdout: &run-5 |
       checked
       Initializing provider plugins found in the configuration...
       - terraform.io/builtin/terraform is built in to Terraform
@@ -482,7 +527,7 @@ steps:
     stdout: |2
 
       ==> file <==
-      {"directory": "unit-6/source/part", "backend": [], "environment": {"TF_VAR_name": "run_cmd", "TF_VAR_team": "shop", "TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform {\n  backend \"local\" {\n    path = \"<root>/states/json-names-run-cmd.tfstate\"\n  }\n}\n", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n"}}
+      {"directory": "unit-7/source/part", "backend": [], "environment": {"TF_VAR_name": "run_cmd", "TF_VAR_team": "shop", "TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform {\n  backend \"local\" {\n    path = \"<root>/states/json-names-run-cmd.tfstate\"\n  }\n}\n", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n"}}
   - run: terraform init -input=false -no-color
     in: <root>/cases/json-names-run-cmd
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -517,7 +562,7 @@ steps:
     stdout: |2
 
       ==> file <==
-      {"directory": "unit-7/source", "backend": [], "environment": {"TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"main.tf": "terraform {\n  backend \"http\" {}\n}\n"}}
+      {"directory": "unit-8/source", "backend": [], "environment": {"TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"main.tf": "terraform {\n  backend \"http\" {}\n}\n"}}
   - run: terraform init -input=false -no-color
     in: <root>/cases/no-address-1
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -536,7 +581,7 @@ steps:
     stdout: |2
 
       ==> file <==
-      {"directory": "unit-8/source", "backend": [], "environment": {"TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"main.tf": "terraform {\n  backend \"http\" {}\n}\n"}}
+      {"directory": "unit-9/source", "backend": [], "environment": {"TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"main.tf": "terraform {\n  backend \"http\" {}\n}\n"}}
   - run: terraform init -input=false -no-color
     in: <root>/cases/no-address-2
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -554,7 +599,7 @@ steps:
     stdout: |2
 
       ==> file <==
-      {"directory": "unit-9/source/part", "backend": [], "environment": {"TF_VAR_team": "shop", "TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform {\n  backend \"local\" {\n    path = \"<root>/states/order-of-blocks-matters.tfstate\"\n  }\n}\n", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n"}}
+      {"directory": "unit-10/source/part", "backend": [], "environment": {"TF_VAR_team": "shop", "TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform {\n  backend \"local\" {\n    path = \"<root>/states/order-of-blocks-matters.tfstate\"\n  }\n}\n", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n"}}
   - run: terragrunt run -- init -input=false -no-color
     in: <root>/cases/order-of-blocks-matters
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <private>/module/88083d95b7b0/data, TF_IN_AUTOMATION: '1'}
@@ -577,7 +622,7 @@ steps:
     stdout: |2
 
       ==> file <==
-      {"directory": "unit-10/source", "backend": ["-backend-config=password=CANARY-secret=with=signs", "-backend-config=path=relative.tfstate"], "environment": {"TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform {\n  backend \"local\" {}\n}", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n"}}
+      {"directory": "unit-11/source", "backend": ["-backend-config=password=CANARY-secret=with=signs", "-backend-config=path=relative.tfstate"], "environment": {"TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform {\n  backend \"local\" {}\n}", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n"}}
   - run: terragrunt render --json --write --out=<private>/rendered.json
     in: <root>/cases/program-is-no-tool
     stdout: |2
@@ -606,19 +651,19 @@ steps:
     stdout: |2
 
       ==> file <==
-      {"directory": "unit-11/source", "backend": [], "environment": {"TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform {\n  backend \"local\" {\n    path = \"<root>/cases/state-path-has-a-tab/a\\tb.tfstate\"\n  }\n}\n", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n"}}
+      {"directory": "unit-12/source", "backend": [], "environment": {"TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform {\n  backend \"local\" {\n    path = \"<root>/cases/state-path-has-a-tab/a\\tb.tfstate\"\n  }\n}\n", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n"}}
   - run: terragrunt render --json --write --out=<private>/rendered.json
     in: <root>/cases/tool-and-hook-fail
     stdout: |2
 
       ==> file <==
-      {"dependencies":null,"dependency":{},"download_dir":"","feature":{},"generate":{},"iam_assume_role_duration":null,"iam_assume_role_session_name":"","iam_role":"","iam_web_identity_token":"","inputs":{"team":"shop"},"locals":null,"remote_state":{"backend":"local","config":{"path":"<root>/states/tool-and-hook-fail.tfstate"},"disable_dependency_optimization":false,"disable_init":false,"encryption":null,"generate":{"if_exists":"overwrite","path":"backend.tf"}},"terraform":{"after_hook":{"report":{"commands":["plan"],"execute":["false"],"if":null,"name":"report","run_on_error":true,"suppress_stdout":null,"working_dir":null}},"before_hook":{},"copy_terraform_lock_file":null,"error_hook":{},"exclude_from_copy":null,"extra_arguments":{},"include_in_copy":null,"source":"<root>/modules//part"},"terraform_binary":"","terraform_version_constraint":"","terragrunt_version_constraint":""}
+      {"dependencies":null,"dependency":{},"download_dir":"","feature":{},"generate":{"error":{"comment_prefix":"# ","contents":"locals { number = tonumber(var.name) }","disable":false,"disable_signature":false,"hcl_fmt":null,"if_disabled":"skip","if_exists":"overwrite","path":"error.tf"}},"iam_assume_role_duration":null,"iam_assume_role_session_name":"","iam_role":"","iam_web_identity_token":"","inputs":{"name":"no-number","team":"shop"},"locals":null,"remote_state":{"backend":"local","config":{"path":"<root>/states/tool-and-hook-fail.tfstate"},"disable_dependency_optimization":false,"disable_init":false,"encryption":null,"generate":{"if_exists":"overwrite","path":"backend.tf"}},"terraform":{"after_hook":{"report":{"commands":["plan"],"execute":["false"],"if":null,"name":"report","run_on_error":true,"suppress_stdout":null,"working_dir":null}},"before_hook":{},"copy_terraform_lock_file":null,"error_hook":{},"exclude_from_copy":null,"extra_arguments":{},"include_in_copy":null,"source":"<root>/modules//part"},"terraform_binary":"","terraform_version_constraint":"","terragrunt_version_constraint":""}
   - run: terragrunt run -- init
     in: <root>/cases/tool-and-hook-fail
     stdout: |2
 
       ==> file <==
-      {"directory": "unit-12/source/part", "backend": [], "environment": {"TF_VAR_team": "shop", "TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform {\n  backend \"local\" {\n    path = \"<root>/states/tool-and-hook-fail.tfstate\"\n  }\n}\n", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n"}}
+      {"directory": "unit-13/source/part", "backend": [], "environment": {"TF_VAR_name": "no-number", "TF_VAR_team": "shop", "TF_VAR_unused": "same-as-in-the-job"}, "null_inputs": "", "code": {"backend.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nterraform {\n  backend \"local\" {\n    path = \"<root>/states/tool-and-hook-fail.tfstate\"\n  }\n}\n", "error.tf": "# Generated by Terragrunt. Sig: nIlQXj57tbuaRZEa\nlocals { number = tonumber(var.name) }", "main.tf": "variable \"team\" { type = string }\nvariable \"name\" { type = string }\nvariable \"parent\" { default = \"none\" }\n\nresource \"terraform_data\" \"part\" {\n  input = \"${var.team}: ${var.name} in ${var.parent}\"\n}\n\noutput \"id\" { value = \"${var.name}-1\" }\n"}}
   - run: terraform init -input=false -no-color
     in: <root>/cases/tool-and-hook-fail
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -627,7 +672,12 @@ steps:
     in: <root>/cases/tool-and-hook-fail
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <private>/module/88083d95b7b0/data, TF_IN_AUTOMATION: '1'}
     exit: 1
-    stdout: *run-4
+    stdout: |
+      {"@level":"info","@message":"Terraform 1.15.5","@module":"terraform.ui","@timestamp":"<time>","terraform":"1.15.5","type":"version","ui":"1.3"}
+      {"@level":"info","@message":"terraform_data.part: Plan to create","@module":"terraform.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.part","module":"","resource":"terraform_data.part","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"part","resource_key":null},"action":"create"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 1 to add, 0 to change, 0 to destroy.","@module":"terraform.ui","@timestamp":"<time>","changes":{"add":1,"change":0,"import":0,"remove":0,"action_invocation":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 1","@module":"terraform.ui","@timestamp":"<time>","outputs":{"id":{"sensitive":false,"action":"create"}},"type":"outputs"}
+      {"@level":"error","@message":"Error: Invalid function argument","@module":"terraform.ui","@timestamp":"<time>","diagnostic":{"severity":"error","summary":"Invalid function argument","detail":"Invalid value for \"v\" parameter: cannot convert \"no-number\" to number; given string must be a decimal representation of a number.","range":{"filename":"error.tf","start":{"line":2,"column":28,"byte":76},"end":{"line":2,"column":36,"byte":84}},"snippet":{"context":"locals","code":"locals { number = tonumber(var.name) }","start_line":2,"highlight_start_offset":27,"highlight_end_offset":35,"values":[{"traversal":"var.name","statement":"is \"no-number\""}],"function_call":{"called_as":"tonumber","signature":{"name":"tonumber","params":[{"name":"v","type":"dynamic"}],"return_type":"number"}}}},"type":"diagnostic"}
     stderr: |+
       Hook "report" (command: false) exited with non-zero exit code 1
       2 errors occurred:
@@ -640,6 +690,9 @@ steps:
         
         exit status 1
 
+  - run: terraform state pull
+    in: <root>/cases/tool-and-hook-fail
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
 - deploy: deploy
   files:
     sluiceway.yaml: |-
@@ -693,11 +746,11 @@ steps:
     stdout: *render-2
   - run: terragrunt run -- validate
     in: <root>/cases/hooks
-    stdout: *run-5
+    stdout: *run-4
   - run: terragrunt run -- init -input=false -no-color
     in: <root>/cases/hooks
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <private>/module/88083d95b7b0/data, TF_IN_AUTOMATION: '1'}
-    stdout: *run-6
+    stdout: *run-5
   - run: terragrunt run -- plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
     in: <root>/cases/hooks
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <private>/module/88083d95b7b0/data, TF_IN_AUTOMATION: '1'}

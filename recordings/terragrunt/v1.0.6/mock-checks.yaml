@@ -4,8 +4,8 @@ description: Mocks that can or can't be checked, and mocks that are merged into 
 repository: octo-org/shop
 cluster: none
 versions: {terragrunt: v1.0.6}
-digest: sha256:486640b63e8868a285eda26e7956a2db5e3f3ba7eb3a766cbd781f00e5afc1a5
-scenario_digest: sha256:05f9310d750948cbdd563ac427072718
+digest: sha256:6187a2c2546837693c152eebc2d09726cdbbb9d5a30d0e8aa90ea1984ade68a0
+scenario_digest: sha256:3959c064b5ac004dc36690ec90af15b5
 steps:
 - preview: preview
   files:
@@ -32,7 +32,12 @@ steps:
       }
       inputs = { inside_the_gap = try(dependency.net.outputs.id.part.deeper, "") }
     cases/block-in-no-known-file/terragrunt.hcl: |
-      locals { a = read_terragrunt_config("../../${lower("MODULE")}.hcl") }
+      locals {
+        a = read_terragrunt_config("../../${lower("MODULE")}.hcl")
+        # What a command prints is no part of Terragrunt's answer.
+        noise = run_cmd("printf", "[\\n  {\\n\\n==> file <==\\n")
+        read  = read_terragrunt_config("../../${lower("UNMOCKED")}.hcl")
+      }
       inputs = { name = try(local.a.dependency.ghost.outputs.id, "") }
     cases/computed-name/terragrunt.hcl: |
       dependency "net" {
@@ -307,16 +312,22 @@ steps:
           "type": "unit",
           "path": "cases/block-in-no-known-file",
           "reading": [
-            "module.hcl"
+            "module.hcl",
+            "root.hcl",
+            "unmocked.hcl"
           ]
         }
       ]
   - run: terragrunt render --json --write --out=<private>/rendered.json
     in: <root>/cases/block-in-no-known-file
-    stdout: |2
+    stdout: |
+      [
+        {
 
       ==> file <==
-      {"dependencies":null,"dependency":{},"download_dir":"","feature":{},"generate":{},"iam_assume_role_duration":null,"iam_assume_role_session_name":"","iam_role":"","iam_web_identity_token":"","inputs":{"name":""},"locals":{"a":{"dependencies":null,"dependency":{},"download_dir":"","feature":{},"generate":{},"iam_assume_role_duration":null,"iam_assume_role_session_name":"","iam_role":"","iam_web_identity_token":"","inputs":null,"locals":null,"terraform":{"after_hook":{},"before_hook":{},"copy_terraform_lock_file":null,"error_hook":{},"exclude_from_copy":null,"extra_arguments":{},"include_in_copy":null,"source":"../../modules/part"},"terraform_binary":"","terraform_version_constraint":"","terragrunt_version_constraint":""}},"terraform_binary":"","terraform_version_constraint":"","terragrunt_version_constraint":""}
+
+      ==> file <==
+      {"dependencies":null,"dependency":{},"download_dir":"","feature":{},"generate":{},"iam_assume_role_duration":null,"iam_assume_role_session_name":"","iam_role":"","iam_web_identity_token":"","inputs":{"name":""},"locals":{"a":{"dependencies":null,"dependency":{},"download_dir":"","feature":{},"generate":{},"iam_assume_role_duration":null,"iam_assume_role_session_name":"","iam_role":"","iam_web_identity_token":"","inputs":null,"locals":null,"terraform":{"after_hook":{},"before_hook":{},"copy_terraform_lock_file":null,"error_hook":{},"exclude_from_copy":null,"extra_arguments":{},"include_in_copy":null,"source":"../../modules/part"},"terraform_binary":"","terraform_version_constraint":"","terragrunt_version_constraint":""},"noise":"[\n  {\n\n==\u003e file \u003c==","read":{"dependencies":null,"dependency":{"read":{"config_path":"live/network","enabled":null,"inputs":null,"mock_outputs":null,"mock_outputs_allowed_terraform_commands":null,"mock_outputs_merge_strategy_with_state":null,"mock_outputs_merge_with_state":null,"name":"read","outputs":{"id":"net-1","ports":{"web":80}},"skip":null}},"download_dir":"","feature":{},"generate":{},"iam_assume_role_duration":null,"iam_assume_role_session_name":"","iam_role":"","iam_web_identity_token":"","inputs":null,"locals":null,"terraform_binary":"","terraform_version_constraint":"","terragrunt_version_constraint":""}},"terraform_binary":"","terraform_version_constraint":"","terragrunt_version_constraint":""}
   - run: terragrunt render --json --write --out=<private>/rendered.json
     in: <root>/cases/computed-name
     stdout: |2

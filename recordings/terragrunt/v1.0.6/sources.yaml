@@ -4,8 +4,8 @@ description: Units read the outputs of others, which are pending, broken, not de
 repository: octo-org/shop
 cluster: none
 versions: {terragrunt: v1.0.6}
-digest: sha256:0ab5672e398b30ab94e1f56202d9e4c0380906b86bb1ec2de6e87a55dce05d61
-scenario_digest: sha256:17301f2de5ccfc154f61872821b01621
+digest: sha256:d880cf35aaf8d5143c6386bd9f6577613d3461e9a52a65186789b7f948b13106
+scenario_digest: sha256:21aa7d8f386f75b25ca463162eeb0350
 steps:
 - preview: preview
   files:
@@ -215,7 +215,10 @@ steps:
       terraform_binary = file("written-by-the-dependency.txt")
     readers/uses-nothing-of-broken/terragrunt.hcl: |
       include { path = "../../root.hcl" }
-      dependency "broken" { config_path = "../../sources/broken" }
+      dependency "broken" {
+        config_path                             = "../../sources/broken"
+        mock_outputs_allowed_terraform_commands = ["plan"]
+      }
       inputs = { name = "case" }
     readers/uses-what-is-there/terragrunt.hcl: |
       include { path = "../../root.hcl" }
