@@ -11,6 +11,7 @@ from pathlib import Path
 
 from recorder.inputs import InputFile
 from sluiceway.processes import Command, Outcome, Runner, Running
+from sluiceway.processes.protocol import replace_private_copies
 
 _Entries = dict[str, tuple[str, str]]
 """The kind and the text of each file, link and empty directory, by path."""
@@ -39,7 +40,8 @@ class FileChangesRunner:
         for name, value in command.tuning.items():
             # An adapter replaces TMPDIR only if the path of its private directory is short.
             if name != "TMPDIR":
-                self._inputs.append(InputFile(f"{moment}: variable {name}", self._clean(value)))
+                text = self._clean(replace_private_copies(value, command.originals))
+                self._inputs.append(InputFile(f"{moment}: variable {name}", text))
         return _WatchedCommand(self._inner.start(command), self._ignore_changes)
 
     def run(self, command: Command) -> Outcome:

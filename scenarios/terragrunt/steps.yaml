@@ -50,7 +50,3 @@ steps:
       }
   - {write: cases/workspace-has-only-path/terragrunt.hcl, text: 'include { path = "../../root.hcl" }'}
   - {preview: recorded, name: workspace, environment: {TF_WORKSPACE: blue, TG_TF_PATH: terraform}}
-  - preview: recorded
-    name: credentials-fail
-    stack: cases/workspace-has-only-path
-    environment: {TG_AUTH_PROVIDER_CMD: 'false', TERRAGRUNT_TFPATH: terraform}

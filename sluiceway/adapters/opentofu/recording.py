@@ -37,4 +37,6 @@ def build_terragrunt_rules() -> RecordingRules:
     rules = build_recording_rules(TOOLS["opentofu"])
     # Terragrunt names a working directory by two hashes of local paths.
     hashes = Numbered("hash", r'(?<=["/])([\w-]{27}/[\w-]{27})(?![\w-])', text="unit-{n}/source")
-    return replace(rules, program=TERRAGRUNT, stand_ins=[hashes, *rules.stand_ins])
+    # For a unit that gets credentials, `capture` prints the whole environment.
+    search_path = Fixed("search-path", r'"PATH": "([^"]+)"')
+    return replace(rules, program=TERRAGRUNT, stand_ins=[hashes, search_path, *rules.stand_ins])
