@@ -1,4 +1,4 @@
-"""Fixtures that any test may use, and what keeps the run short."""
+"""Fixtures for all tests, and hooks that keep the run short."""
 
 import os
 import signal
@@ -17,20 +17,20 @@ _RECORDING_FIXTURES = {"block_network", "disable_recording", "record_mode", "vcr
 
 pytest.register_assert_rewrite("tests.live.reader")  # so that a page that differs is shown as a diff
 
-# A script's `pytest &` ignores the one, `nohup pytest` the other, and so would each program that a test sends them to.
+# `pytest &` in a script ignores SIGINT, and `nohup pytest` SIGHUP. Programs that tests start would inherit that.
 if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:
     signal.signal(signal.SIGINT, signal.default_int_handler)
 if signal.getsignal(signal.SIGHUP) == signal.SIG_IGN:
     signal.signal(signal.SIGHUP, lambda _number, _frame: None)
 
-# Else each Python that a test starts would compile the project anew.
+# Otherwise each Python that a test starts would compile the project again.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Don't even import the directory of a marker that is left out."""
-    name, asked = collection_path.name, config.option.markexpr
-    return (name in ("live", "browser") and f"not {name}" in asked.split(" and ")) or None
+    """Don't import the live or browser tests if their marker is excluded."""
+    name, expression = collection_path.name, config.option.markexpr
+    return (name in ("live", "browser") and f"not {name}" in expression.split(" and ")) or None
 
 
 @pytest.hookimpl(wrapper=True)
@@ -40,13 +40,13 @@ def pytest_collection(session: pytest.Session) -> Iterator[None]:
 
 
 def _compile_own_share(config: pytest.Config) -> None:
-    """Let each of several processes begin with other files, so that it finds the rest compiled."""
+    """Let each worker compile a different share of the test files first, so that none is compiled twice."""
     worker = getattr(config, "workerinput", None)
     if worker and config.args_source is config.ArgsSource.TESTPATHS:
         files = sorted(path.relative_to(config.rootpath) for path in Path(__file__).parent.rglob("test_*.py"))
         plain = [path for path in files if path.parts[1] not in ("live", "browser")]
         for path in plain[int(worker["workerid"][2:]) :: worker["workercount"]]:
-            with suppress(Exception):  # collecting it tells what is wrong
+            with suppress(Exception):  # collection reports the error
                 import_module(".".join(path.with_suffix("").parts))
 
 
@@ -62,7 +62,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 @pytest.fixture
 def tmp_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """As pytest's own, which lists all earlier directories to number the next."""
+    """Replaces pytest's fixture, which lists all earlier directories to number the next one."""
     return Path(tempfile.mkdtemp(dir=tmp_path_factory.getbasetemp()))
 
 

@@ -23,10 +23,10 @@ from sluiceway.runs.host import Channel, Host
 from sluiceway.runs.job import Job
 
 CANARY = "c4n4ry-v4lue"
-"""A property value: it must never be seen outside of an adapter."""
+"""A secret value, which must never leave an adapter."""
 
 Scripted = Any
-"""A result, an exception to raise, or a function of the workplace that gives one of them."""
+"""A result, an exception to raise, or a function of the workplace that returns either."""
 
 UPDATE = Change("ConfigMap/shop/settings", "ConfigMap", "shop/settings", "update", changed_keys=("data.greeting",))
 CREATE = Change("Service/shop/web", "Service", "shop/web", "create")
@@ -52,14 +52,14 @@ CONFLICT = Failure(
 
 
 class FakeOptions(Options):
-    """What ``options`` of a stack with ``tool: fake`` may hold."""
+    """The ``options`` of a stack with ``tool: fake``."""
 
     loud: bool = False
 
 
 @dataclass
 class FakePlan:
-    """A plan that tells whether it was left."""
+    """A plan that records whether its context has exited."""
 
     stack: str
     left: bool = False
@@ -74,7 +74,7 @@ class FakePlan:
 
 
 class FakeRunner:
-    """Starts nothing; an adapter under test here is scripted and must not ask it to."""
+    """Fails the test if anything starts a command."""
 
     def start(self, command: Command) -> Running:
         raise AssertionError(command.argv)
@@ -85,7 +85,7 @@ class FakeRunner:
 
 @dataclass
 class FakeAdapter:
-    """Gives what it was scripted to, by stack id, and keeps account of what it was asked."""
+    """Returns scripted results by stack id, and logs its calls."""
 
     tool: str = "fake"
     version: Reason | Exception | None = None
@@ -95,7 +95,7 @@ class FakeAdapter:
     deploys: Mapping[str, Scripted] = field(default_factory=dict)
     diffs: Mapping[str, Scripted] = field(default_factory=dict)
     upkeep: frozenset[str] = frozenset()
-    asked: list[str] = field(default_factory=list)
+    calls: list[str] = field(default_factory=list)
     repairs: list[bool] = field(default_factory=list)
     plans: list[FakePlan] = field(default_factory=list)
     places: list[Workplace] = field(default_factory=list)
@@ -107,7 +107,7 @@ class FakeAdapter:
         return []
 
     def check_version(self, runner: Runner, root: Path) -> Reason | None:
-        self.asked.append(f"version {self.tool}")
+        self.calls.append(f"version {self.tool}")
         if isinstance(self.version, Exception):
             raise self.version
         return self.version
@@ -118,11 +118,11 @@ class FakeAdapter:
         root: Path,
         runner: Runner,
     ) -> dict[str, Failure]:
-        self.asked.append("prepare " + " ".join(stack.id for stack in stacks))
+        self.calls.append("prepare " + " ".join(stack.id for stack in stacks))
         return {name: failure for name, failure in self.unprepared.items() if name in {stack.id for stack in stacks}}
 
     def preview(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
-        result = self._answer("preview", place, self.previews.get(place.stack.id, ()))
+        result = self._scripted_result("preview", place, self.previews.get(place.stack.id, ()))
         if isinstance(result, Failure):
             return result
         plan = FakePlan(place.stack.id) if keep else None
@@ -137,13 +137,13 @@ class FakeAdapter:
         place: Workplace,
         preview: Preview,
     ) -> DriftFound | CannotCheck | Failure:
-        result: DriftFound | CannotCheck | Failure = self._answer(
+        result: DriftFound | CannotCheck | Failure = self._scripted_result(
             "drift", place, self.drifts.get(place.stack.id, DriftFound())
         )
         return result
 
     def tool_diff(self, place: Workplace) -> ToolDiff | Failure:
-        result: ToolDiff | Failure = self._answer(
+        result: ToolDiff | Failure = self._scripted_result(
             "diff", place, self.diffs.get(place.stack.id, ToolDiff(differs=False))
         )
         return result
@@ -158,11 +158,13 @@ class FakeAdapter:
         assert isinstance(plan, FakePlan)
         assert not plan.left
         self.repairs.append(repair_drift)
-        result: Deployed | Failure = self._answer("deploy", place, self.deploys.get(place.stack.id, Deployed()))
+        result: Deployed | Failure = self._scripted_result(
+            "deploy", place, self.deploys.get(place.stack.id, Deployed())
+        )
         return result
 
-    def _answer(self, step: str, place: Workplace, scripted: Scripted) -> Any:
-        self.asked.append(f"{step} {place.stack.id}")
+    def _scripted_result(self, step: str, place: Workplace, scripted: Scripted) -> Any:
+        self.calls.append(f"{step} {place.stack.id}")
         self.places.append(place)
         result = scripted(place) if callable(scripted) else scripted
         if isinstance(result, BaseException):
@@ -172,7 +174,7 @@ class FakeAdapter:
 
 @dataclass
 class FindingAdapter(FakeAdapter):
-    """Finds Pulumi's stacks as the real adapter does, and answers for them from its script."""
+    """Discovers Pulumi's stacks like the real adapter, and returns scripted results for them."""
 
     tool: str = "pulumi"
     marks = project_file.PROJECT_FILES
@@ -189,7 +191,7 @@ class FindingAdapter(FakeAdapter):
         return self
 
 
-def lay_out(root: Path, files: Mapping[str, str | bytes]) -> None:
+def write_files(root: Path, files: Mapping[str, str | bytes]) -> None:
     for name, content in files.items():
         (root / name).parent.mkdir(parents=True, exist_ok=True)
         (root / name).write_bytes(content.encode() if isinstance(content, str) else content)
@@ -203,26 +205,26 @@ def pulumi_project(path: str, *names: str, more: str = "") -> dict[str, str]:
 
 @dataclass
 class World:
-    """Makes jobs, and keeps account of what they opened, closed, masked and reported."""
+    """Creates jobs, and records what they opened, closed, masked and reported."""
 
     root: Path
     runners: list[tuple[str, float | None]] = field(default_factory=list)
     opened: int = 0
     closed: int = 0
     bugs: list[tuple[str, Exception]] = field(default_factory=list)
-    concealed: list[str] = field(default_factory=list)
+    masked: list[str] = field(default_factory=list)
     interrupted: bool = False
 
     def job(self, adapters: Adapter | Sequence[Adapter], stacks: Sequence[Stack], **overrides: Any) -> Job:
         """Return a job. ``overrides`` are as for :func:`override`."""
         adapters = adapters if isinstance(adapters, Sequence) else (adapters,)
-        host = FakeHost(self, {adapter.tool: adapter for adapter in adapters}, masker=_ListingMasker(self.concealed))
+        host = FakeHost(self, {adapter.tool: adapter for adapter in adapters}, masker=_ListingMasker(self.masked))
         job = Job(host, self.root, tuple(stacks), self.root / "private", repository="acme/shop")
         return override(job, **overrides)
 
 
 class _ListingMasker(Masker):
-    """Lists the values that it is given, and masks nothing: a test sees all that an adapter lets out."""
+    """Collects the values but masks nothing, so that a test sees everything an adapter prints."""
 
     def __init__(self, values: list[str]) -> None:
         super().__init__()
@@ -286,18 +288,18 @@ def stacks(*names: str) -> list[Stack]:
     return [stack(name) for name in names]
 
 
-def ticking(*seconds: float) -> Callable[[], float]:
+def fake_clock(*seconds: float) -> Callable[[], float]:
     times = iter(seconds)
     return lambda: next(times)
 
 
 INSTALLED: Adapter = FakeAdapter()
-"""The adapter that the registry finds for ``tool: fake``, where a test installs it there."""
+"""The adapter that the registry finds for ``tool: fake``, once a test has registered it."""
 
 
 @dataclass
 class CapableAdapter(FakeAdapter):
-    """Also takes settings, gives outputs, names stores and destroys."""
+    """Also supports settings, outputs, state stores and destroys."""
 
     outputs: Mapping[str, Scripted] = field(default_factory=dict)
     stores: Mapping[str, str | None] = field(default_factory=dict)
@@ -306,11 +308,11 @@ class CapableAdapter(FakeAdapter):
         return []
 
     def read_outputs(self, place: Workplace) -> Any:
-        return self._answer("outputs", place, self.outputs[place.stack.id])
+        return self._scripted_result("outputs", place, self.outputs[place.stack.id])
 
     def store(self, stack: Stack, root: Path, environment: Mapping[str, str]) -> str | None:
         return self.stores.get(stack.id, stack.id)
 
     def preview_destroy(self, place: Workplace, *, keep: bool = False) -> Preview | Failure:
-        self.asked.append(f"destroy {place.stack.id}")
+        self.calls.append(f"destroy {place.stack.id}")
         return self.preview(place, keep=keep)

@@ -1,7 +1,7 @@
-"""Input for property tests: rows of every kind, with names as hostile as the world can make them.
+"""Input for property tests: rows of every kind, with hostile names.
 
 A strategy is a function from a ``random.Random`` to a value. :func:`for_all` feeds it fixed seeds in the plain run,
-which is fast and repeatable; under ``-m slow`` Hypothesis rolls the dice, tries far more, and shrinks what fails.
+which is fast and repeatable; under ``-m slow`` Hypothesis drives the generator, tries more inputs and shrinks failures.
 """
 
 from math import ceil
@@ -49,7 +49,9 @@ HOSTILE = (
     "deadbeef",
     "web\u3164",
 )
-_ODD = "ab01 -_.:/@#`*[]<>&|~!$%\\\"'\x00\x07\t\r\n\x1b\x85\x9b\xa0\u200b\u2028\u202e\u2066\ufeff\ufffe\ud800\udc80é😀"
+_ODD_CHARACTERS = (
+    "ab01 -_.:/@#`*[]<>&|~!$%\\\"'\x00\x07\t\r\n\x1b\x85\x9b\xa0\u200b\u2028\u202e\u2066\ufeff\ufffe\ud800\udc80é😀"
+)
 
 
 def for_all(*strategies, examples=20, plain_examples=None):
@@ -60,17 +62,17 @@ def for_all(*strategies, examples=20, plain_examples=None):
     """
 
     def decorate(check):
-        def run_once(dice):
-            check(*(strategy(dice) for strategy in strategies))
+        def run_once(rng):
+            check(*(strategy(rng) for strategy in strategies))
 
         def run_seeds(count):
-            _each(lambda seed: run_once(Random(seed)), [(seed,) for seed in range(count)])  # noqa: S311 - no secret
+            _run_cases(lambda seed: run_once(Random(seed)), [(seed,) for seed in range(count)])  # noqa: S311 - no secret
 
         @pytest.mark.parametrize("run", ["seeded", pytest.param("hypothesis", marks=pytest.mark.slow)])
         def test(run):
             if run == "hypothesis":
                 run_seeds(examples)
-                _explore(run_once, 5 * examples)
+                _run_with_hypothesis(run_once, 5 * examples)
             else:
                 run_seeds(plain_examples or ceil(examples / 3))
 
@@ -86,14 +88,14 @@ def for_each(cases):
 
     def decorate(check):
         def test():
-            _each(check, table)
+            _run_cases(check, table)
 
         return test
 
     return decorate
 
 
-def _each(check, table):
+def _run_cases(check, table):
     for case in table:
         try:
             check(*case)
@@ -102,123 +104,127 @@ def _each(check, table):
             raise
 
 
-def _explore(once, examples):
+def _run_with_hypothesis(run_once, examples):
     from hypothesis import HealthCheck, given, settings, strategies  # noqa: PLC0415 - the plain run does without
 
     @settings(
         max_examples=examples, suppress_health_check=list(HealthCheck), deadline=None, database=None, derandomize=True
     )
     @given(strategies.randoms(use_true_random=False))
-    def explored(dice):
-        once(dice)
+    def property_holds(rng):
+        run_once(rng)
 
-    explored()
-
-
-def dice_itself(dice):
-    return dice
+    property_holds()
 
 
-def flags(dice):
-    return dice.choice([False, True])
+def random_generator(rng):
+    return rng
 
 
-def between(least, most):
-    return lambda dice: dice.randint(least, most)
+def booleans(rng):
+    return rng.choice([False, True])
+
+
+def integers(minimum, maximum):
+    return lambda rng: rng.randint(minimum, maximum)
 
 
 def one_of(*choices):
     """Draw one of ``choices``; one that is a strategy draws in turn."""
 
-    def strategy(dice):
-        choice = dice.choice(choices)
-        return choice(dice) if callable(choice) else choice
+    def strategy(rng):
+        choice = rng.choice(choices)
+        return choice(rng) if callable(choice) else choice
 
     return strategy
 
 
 def sampled_from(choices):
     """Draw one of ``choices`` as it is, even if it is a function."""
-    return lambda dice: dice.choice(choices)
+    return lambda rng: rng.choice(choices)
 
 
-def some(strategy, most, least=0):
-    return lambda dice: tuple(strategy(dice) for _ in range(dice.randint(least, most)))
+def tuples_of(strategy, max_size, min_size=0):
+    return lambda rng: tuple(strategy(rng) for _ in range(rng.randint(min_size, max_size)))
 
 
-def text_of(alphabet, most, least=0):
-    return lambda dice: "".join(dice.choice(alphabet) for _ in range(dice.randint(least, most)))
+def text_of(alphabet, max_size, min_size=0):
+    return lambda rng: "".join(rng.choice(alphabet) for _ in range(rng.randint(min_size, max_size)))
 
 
-def builds(kind, *strategies):
-    return lambda dice: kind(*(strategy(dice) for strategy in strategies))
+def builds(factory, *strategies):
+    return lambda rng: factory(*(strategy(rng) for strategy in strategies))
 
 
-def any_text(most, least=0):
-    """Draw text of any code points, lone surrogates too: a file name can hold one."""
-    planes = (between(0, 0x7F), between(0x80, 0x2FFF), between(0xD700, 0xFFFF), between(0x10000, 0x10FFFF))
-    return builds("".join, some(builds(chr, one_of(*planes)), most, least))
+def any_text(max_size, min_size=0):
+    """Draw text of any code points, lone surrogates too: a file name can contain one."""
+    planes = (integers(0, 0x7F), integers(0x80, 0x2FFF), integers(0xD700, 0xFFFF), integers(0x10000, 0x10FFFF))
+    return builds("".join, tuples_of(builds(chr, one_of(*planes)), max_size, min_size))
 
 
-names = one_of(one_of(*HOSTILE), text_of(_ODD, 12), "web")
-maybe = one_of(None, names)
+names = one_of(one_of(*HOSTILE), text_of(_ODD_CHARACTERS, 12), "web")
+optional_names = one_of(None, names)
 hashes = text_of("0123456789abcdef", 16, 16)
-paths = some(names, 3)
-shown_values = some(builds(ShownValue, names, maybe, maybe), 2)
-edits = some(builds(Edit, one_of(*get_args(EditOp)), names, paths, shown_values, paths), 2)
-holders = some(builds(Holder, names, names, maybe, maybe, paths, edits), 2)
+paths = tuples_of(names, 3)
+shown_values = tuples_of(builds(ShownValue, names, optional_names, optional_names), 2)
+edits = tuples_of(builds(Edit, one_of(*get_args(EditOp)), names, paths, shown_values, paths), 2)
+holders = tuples_of(builds(Holder, names, names, optional_names, optional_names, paths, edits), 2)
 reasons = builds(
     Reason,
     one_of(*get_args(Kind)),
     names,
     names,
-    one_of(None, between(-9, 255)),
+    one_of(None, integers(-9, 255)),
     one_of(None, one_of(*get_args(Detail))),
-    lambda dice: {key: names(dice) for key in ("object", "manager") if flags(dice)},
+    lambda rng: {key: names(rng) for key in ("object", "manager") if booleans(rng)},
 )
 
 
-def changes(dice, *, drift=False):
-    op = dice.choice(["update", "delete"] if drift else ["create", "update", "replace", "delete", "none"])
-    tracking = None if drift else dice.choice(["import", "forget", "move"] if op == "none" else [None, "move"])
-    keyed = op in {"update", "replace"}
-    keys = paths(dice) if keyed else ()
+def changes(rng, *, drift=False):
+    op = rng.choice(["update", "delete"] if drift else ["create", "update", "replace", "delete", "none"])
+    tracking = None if drift else rng.choice(["import", "forget", "move"] if op == "none" else [None, "move"])
+    has_keys = op in {"update", "replace"}
+    keys = paths(rng) if has_keys else ()
     return Change(
-        address=names(dice),
-        type=names(dice),
-        name=names(dice),
+        address=names(rng),
+        type=names(rng),
+        name=names(rng),
         op=op,
         changed_keys=keys,
         replace_keys=keys[:1] if op == "replace" else (),
         tracking=tracking,
-        previous_address=maybe(dice) if tracking == "move" else None,
-        values=shown_values(dice) if keyed else (),
-        holders=holders(dice),
-        unchecked=not drift and flags(dice),
-        edits=edits(dice) if keyed else (),
+        previous_address=optional_names(rng) if tracking == "move" else None,
+        values=shown_values(rng) if has_keys else (),
+        holders=holders(rng),
+        unchecked=not drift and booleans(rng),
+        edits=edits(rng) if has_keys else (),
     )
 
 
-def rows(dice):
-    """Draw a row that a run could give."""
-    outcome = dice.choice([None, None, None, "deployed", "in-sync", "moved", "refused", "failed"])
-    facts = {"notes": some(names, 2)(dice), "seconds": dice.uniform(0, dice.choice([60, 1e6])), "outcome": outcome}
-    if outcome in {None, "refused", "failed"} and dice.randrange(4) == 0:
-        return Row(names(dice), names(dice), "preview-failed", reason=reasons(dice), **facts)
-    asked = flags(dice)
-    broken = reasons(dice) if asked and outcome in {None, "failed"} and flags(dice) else None
-    drift = some(lambda dice: changes(dice, drift=True), 2)(dice) if asked and not broken else ()
-    found = () if outcome == "in-sync" else some(changes, 4)(dice)
+def rows(rng):
+    """Draw a row that a run could produce."""
+    outcome = rng.choice([None, None, None, "deployed", "in-sync", "moved", "refused", "failed"])
+    common_fields = {
+        "notes": tuples_of(names, 2)(rng),
+        "seconds": rng.uniform(0, rng.choice([60, 1e6])),
+        "outcome": outcome,
+    }
+    if outcome in {None, "refused", "failed"} and rng.randrange(4) == 0:
+        return Row(names(rng), names(rng), "preview-failed", reason=reasons(rng), **common_fields)
+    checks_drift = booleans(rng)
+    drift_reason = reasons(rng) if checks_drift and outcome in {None, "failed"} and booleans(rng) else None
+    drift = tuples_of(lambda rng: changes(rng, drift=True), 2)(rng) if checks_drift and not drift_reason else ()
+    code_changes = () if outcome == "in-sync" else tuples_of(changes, 4)(rng)
     return Row(
-        names(dice),
-        names(dice),
-        "pending" if found else "drift" if drift else "in-sync",
-        hash=None if broken else hashes(dice),
-        changes=found,
-        drift=drift if asked else None,
-        drift_checked=broken is None if asked else None,
-        drift_reason=broken,
-        reason=reasons(dice) if outcome == "failed" and not broken else None,
-        done=tuple(f"applied {name}" for name in some(names, 2)(dice)) if outcome == "deployed" else (),
-        **facts,
+        names(rng),
+        names(rng),
+        "pending" if code_changes else "drift" if drift else "in-sync",
+        hash=None if drift_reason else hashes(rng),
+        changes=code_changes,
+        drift=drift if checks_drift else None,
+        drift_checked=drift_reason is None if checks_drift else None,
+        drift_reason=drift_reason,
+        reason=reasons(rng) if outcome == "failed" and not drift_reason else None,
+        done=tuple(f"applied {name}" for name in tuples_of(names, 2)(rng)) if outcome == "deployed" else (),
+        **common_fields,
     )

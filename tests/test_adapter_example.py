@@ -75,7 +75,7 @@ def files(directory: Path) -> dict[str, bytes]:
 
 
 @pytest.mark.slow
-def test_its_scenarios_are_replayed_without_the_tool(installed: dict[str, str]) -> None:
+def test_example_scenarios_replay_without_the_tool(installed: dict[str, str]) -> None:
     environment = {**installed, "PATH": "/nowhere"}
     done = run(environment, EXAMPLE, "pytest", "-q", "-p", "no:cacheprovider")
 
@@ -84,7 +84,7 @@ def test_its_scenarios_are_replayed_without_the_tool(installed: dict[str, str]) 
 
 
 @pytest.mark.slow
-def test_its_released_snapshots_of_format_1_still_pass(installed: dict[str, str], tmp_path: Path) -> None:
+def test_example_snapshots_of_format_1_still_pass(installed: dict[str, str], tmp_path: Path) -> None:
     copy = tmp_path / "copy"
     shutil.copytree(EXAMPLE, copy, ignore=shutil.ignore_patterns("__pycache__", "snapshots"))
     shutil.copytree(ROOT / "tests/recorder/format_1_snapshots/filesync", copy / "scenarios/filesync/snapshots")
@@ -128,7 +128,7 @@ def test_a_deploy_with_the_real_tool(installed: dict[str, str], tmp_path: Path) 
 
 
 @pytest.mark.slow
-def test_what_is_wrong_with_its_options_is_said_like_that_of_any_other(
+def test_invalid_example_options_are_reported_like_those_of_built_in_adapters(
     installed: dict[str, str], tmp_path: Path
 ) -> None:
     (tmp_path / "repo" / "www").mkdir(parents=True)

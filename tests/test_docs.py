@@ -97,9 +97,7 @@ def test_a_picture_holds_its_text_and_fetches_nothing(generate: dict[str, Any], 
 
 
 @pytest.mark.slow
-def test_the_words_beside_a_picture_of_a_row_say_what_the_row_says(
-    generate: dict[str, Any], pictures: dict[Path, str]
-) -> None:
+def test_text_beside_a_picture_matches_the_row(generate: dict[str, Any], pictures: dict[Path, str]) -> None:
     said = {path.stem: description(svg) for path, svg in pictures.items() if path.stem in generate["ISSUES"]}
     whole = said.pop("issue-whole")
     for name, lines in said.items():

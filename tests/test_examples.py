@@ -70,7 +70,7 @@ def test_the_deploy_gets_the_report_of_the_preview() -> None:
     assert GITLAB["deploy"]["needs"] == ["preview"]
 
 
-def test_github_may_read_and_a_job_that_waits_for_a_person_holds_nobody_up() -> None:
+def test_workflow_is_read_only_and_a_job_awaiting_approval_blocks_no_other() -> None:
     jobs = GITHUB["jobs"]
     assert GITHUB["permissions"] == {}
     assert {level for job in jobs.values() for level in job["permissions"].values()} == {"read"}

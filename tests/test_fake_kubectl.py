@@ -96,7 +96,7 @@ BROKEN: dict[str, Callable[[Machine], None]] = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("how", BROKEN)
-def test_one_that_can_not_be_started(machine: Machine, how: str) -> None:
+def test_kubectl_that_cannot_be_started(machine: Machine, how: str) -> None:
     BROKEN[how](machine)
 
     reason = machine.preview()["reason"]
@@ -120,7 +120,7 @@ def test_one_that_can_not_be_started(machine: Machine, how: str) -> None:
         "kill -9 $$",
     ],
 )
-def test_one_that_says_no_version(machine: Machine, script: str) -> None:
+def test_kubectl_that_reports_no_version(machine: Machine, script: str) -> None:
     machine.is_said(version=script)
 
     reason = machine.preview()["reason"]
@@ -131,7 +131,7 @@ def test_one_that_says_no_version(machine: Machine, script: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("version", ["v1.33.9", "v1.9.0", "v0.99.0", "v1.34.0-rc.1", "v1.33.11-eks-1234567"])
-def test_one_that_is_too_old(machine: Machine, version: str) -> None:
+def test_kubectl_that_is_too_old(machine: Machine, version: str) -> None:
     machine.is_said(version=f"""echo '{{"clientVersion": {{"gitVersion": "{version}"}}}}'""")
 
     reason = machine.preview()["reason"]
@@ -141,7 +141,7 @@ def test_one_that_is_too_old(machine: Machine, version: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("version", ["v1.34.0", "v1.35.2-eks-1234567", "v1.34.0+k3s1", "v1.100.0", "v2.0.0", "1.40.1"])
-def test_one_that_is_new_enough(machine: Machine, version: str) -> None:
+def test_kubectl_that_is_new_enough(machine: Machine, version: str) -> None:
     machine.is_said(version=f"""echo '{{"clientVersion": {{"gitVersion": "{version}"}}}}'""")
 
     assert machine.preview()["state"] == "in-sync"
@@ -209,7 +209,7 @@ def test_live_objects_that_can_not_be_read_are_never_in_sync(machine: Machine, g
 
 @pytest.mark.slow
 @pytest.mark.parametrize("verb", ["version", "diff", "get"])
-def test_more_than_is_kept_is_never_read(machine: Machine, verb: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_oversized_output_is_never_parsed(machine: Machine, verb: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(protocol, "STDOUT_LIMIT_MIB", 1)  # of the buffer alone
     machine.is_said(**{verb: "head -c 2000000 /dev/zero; exit 0"})
 
@@ -222,7 +222,7 @@ def test_more_than_is_kept_is_never_read(machine: Machine, verb: str, monkeypatc
 @pytest.mark.usefixtures("hurried")
 @pytest.mark.parametrize("deaf", [False, True])
 @pytest.mark.slow
-def test_one_that_never_ends_is_ended(machine: Machine, deaf: bool) -> None:
+def test_hanging_kubectl_is_killed(machine: Machine, deaf: bool) -> None:
     ids = machine.root / "ids"
     machine.is_said(diff=f"{'trap : INT;' if deaf else ''} echo $$ > {ids}; while :; do sleep 1; done")
     (machine.root / "repo" / "sluiceway.yaml").write_text("stacks: [{path: app, tool: kubectl, previewTimeout: 1}]\n")
@@ -234,7 +234,7 @@ def test_one_that_never_ends_is_ended(machine: Machine, deaf: bool) -> None:
         os.kill(int(ids.read_text()), 0)
 
 
-def test_one_that_leaves_something_running_is_not_waited_for(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_background_process_of_kubectl_is_not_waited_for(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(supervision, "DRAIN_SECONDS", 0.1)
     machine.is_said(diff=f"sleep 30 & echo $! > {machine.root}/id; exit 0")
     began = time.monotonic()
@@ -245,7 +245,7 @@ def test_one_that_leaves_something_running_is_not_waited_for(machine: Machine, m
         os.kill(int((machine.root / "id").read_text()), 9)
 
 
-def test_what_it_says_reaches_the_log_and_nothing_else(machine: Machine) -> None:
+def test_kubectl_stderr_reaches_only_the_log(machine: Machine) -> None:
     words = f"\\033[31mred\\033[0m {CANARY}\\r::add-mask::x\\n"
     machine.is_said(diff=f"printf '{words}' >&2; exit 2")
 
@@ -261,7 +261,7 @@ def test_what_it_says_reaches_the_log_and_nothing_else(machine: Machine) -> None
 
 
 @pytest.mark.slow
-def test_an_apply_that_ends_well_and_says_nothing_of_an_object(machine: Machine) -> None:
+def test_successful_apply_that_does_not_mention_an_object(machine: Machine) -> None:
     text = "diff -N a b\n--- a\n+++ b\n@@ -0,0 +1,3 @@\n" + "".join(f"+{line}\n" for line in HEAD)
     machine.is_said(
         diff=f"cat <<'END'\n{text}END\nexit 1",

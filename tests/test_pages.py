@@ -18,7 +18,7 @@ def console_blocks() -> list[tuple[str, Block]]:
     ]
 
 
-def test_every_console_block_says_who_runs_it() -> None:
+def test_every_console_block_names_the_test_that_runs_it() -> None:
     found = console_blocks()
 
     assert [(page, block.marker) for page, block in found if not is_known(block)] == []
@@ -39,7 +39,7 @@ def test_every_typed_block_is_in_one_guide_that_declares_its_own_stacks() -> Non
     assert all({"sluiceway.yaml", "infra/Pulumi.yaml"} & {block.title for block in blocks(guide)} for guide in found)
 
 
-def test_what_ci_is_said_to_run_is_a_step_there() -> None:
+def test_commands_attributed_to_ci_are_steps_of_ci() -> None:
     script = (ROOT / ".ci" / "run").read_text(encoding="utf-8")
     steps = {
         part for name in re.findall(r'^step "([^"]+)"', script, re.MULTILINE) for part in (name, *name.split(" && "))
@@ -122,7 +122,7 @@ def test_a_diff_that_does_not_fit_is_told(reader: Reader) -> None:
         reader.follow(PAGE.replace("-two", "-nine"))
 
 
-def test_what_is_exported_holds_for_later_commands(reader: Reader) -> None:
+def test_exported_variable_applies_to_later_commands(reader: Reader) -> None:
     page = "```console\n$ export WORD=here\n$ echo $WORD\nhere\n```\n"
 
     assert reader.follow(page) == page
@@ -145,7 +145,7 @@ def test_a_bug_is_never_an_output(tmp_path: Path, rewrites: bool) -> None:
         Reader(tmp_path / "repo", {}, {}, rewrites=rewrites).follow(page)
 
 
-def test_what_differs_from_run_to_run_is_written_in_one_way() -> None:
+def test_volatile_output_is_normalised() -> None:
     printed = (
         "app: started\napp: in sync after 1.3 s (1 of 2 done)\nIN SYNC   app  (12.7 s)\n"
         "by kubectl (Update, 2031-02-03T04:05:06Z)\n"

@@ -15,7 +15,7 @@ import yaml
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Command, Outcome, Runner
 from sluiceway.recordings import Invocation, PathPlaceholders, RecordingError, Replay, load_recording
-from tests.strategies import any_text, builds, for_all, one_of, some
+from tests.strategies import any_text, builds, for_all, one_of, tuples_of
 
 STACK = Stack(id="web", path="app", tool="kubectl")
 
@@ -316,7 +316,7 @@ def test_longest_matching_path_wins(text: str, hidden: str) -> None:
 @for_all(
     builds(
         " ".join,
-        some(
+        tuples_of(
             one_of(
                 *NAMED.values(), "/private/x", "/private/x/", "/places/repo", "/places/repo/app", " ", "a-", any_text(8)
             ),

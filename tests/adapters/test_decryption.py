@@ -7,7 +7,7 @@ import pytest
 from sluiceway.adapters.decryption import decrypt_with
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import Answering, exited, printed
+from tests.adapters.helm.scripted_runner import ScriptedRunner, exited, printed
 
 CIPHERTEXT = "ENC[AES256_GCM,data:AAAA,iv:AAAA,tag:AAAA,type:str]"
 FILES = {
@@ -19,7 +19,7 @@ FILES = {
 def list_masked_values(root: Path, name: str, outcome: Outcome) -> list[str]:
     (root / name).write_text(FILES[name])
     masked: list[str] = []
-    assert decrypt_with(Answering({"sops decrypt": outcome}), root / name, root, masked.extend) == outcome.stdout
+    assert decrypt_with(ScriptedRunner({"sops decrypt": outcome}), root / name, root, masked.extend) == outcome.stdout
     return masked
 
 

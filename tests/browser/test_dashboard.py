@@ -190,7 +190,7 @@ def test_boxes_links_and_folds_are_reached_by_keyboard_in_the_order_of_the_rows(
 
 
 @pytest.mark.parametrize("key", [Keys.ENTER, Keys.SPACE], ids=["enter", "space"])
-def test_folds_open_and_close_by_keyboard_and_hold_as_much_as_they_say(page: Page, key: str) -> None:
+def test_folds_open_and_close_by_keyboard_and_match_their_counts(page: Page, key: str) -> None:
     show(page, ALL)
     items = (
         "return [...document.querySelectorAll('details')[arguments[0]].querySelectorAll(':scope > ul > li')]"

@@ -266,7 +266,7 @@ def tree(page: Page) -> list[Any]:
     return [node for node in page.tell("Accessibility.getFullAXTree")["nodes"] if not node["ignored"]]
 
 
-def test_a_screen_reader_is_told_what_there_is(page: Page) -> None:
+def test_page_is_labelled_for_screen_readers(page: Page) -> None:
     page.open(ROWS)
     told = [(node["role"]["value"], node.get("name", {}).get("value", "")) for node in tree(page)]
     for expected in (

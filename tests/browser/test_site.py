@@ -56,7 +56,7 @@ def site(browser: Chrome, tmp_path: Path) -> Page:
 
 
 @pytest.mark.parametrize("name", PAGES)
-def test_a_page_asks_nobody_else_and_complains_of_nothing(site: Page, address: str, name: str) -> None:
+def test_page_makes_no_external_request_and_logs_no_error(site: Page, address: str, name: str) -> None:
     site.browser.get(f"{address}/{name}")
     site.drawn()
 

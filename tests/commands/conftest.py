@@ -1,4 +1,4 @@
-"""A repo of stacks whose tool is scripted, and the program as a user runs it."""
+"""A repo of stacks whose tool is scripted, and the command line as a user runs it."""
 
 import json
 import os
@@ -24,7 +24,7 @@ VALIDATOR = Draft202012Validator(output_schema())
 
 
 @dataclass(frozen=True)
-class Ended:
+class ProgramResult:
     """What the program printed, and its exit code."""
 
     code: int
@@ -33,7 +33,7 @@ class Ended:
 
     @property
     def json(self) -> Any:
-        """The document on stdout, which keeps to the schema."""
+        """The document on stdout, validated against the schema."""
         document = json.loads(self.out)
         VALIDATOR.validate(document)
         return document
@@ -47,11 +47,11 @@ class Program:
     adapter: FakeAdapter
     capsys: pytest.CaptureFixture[str]
 
-    def __call__(self, *arguments: str) -> Ended:
+    def __call__(self, *arguments: str) -> ProgramResult:
         self.capsys.readouterr()
         code = run(arguments)
         captured = self.capsys.readouterr()
-        return Ended(code, captured.out, captured.err)
+        return ProgramResult(code, captured.out, captured.err)
 
     def declare(self, *names: str, more: str = "", extra: str = "") -> None:
         """Write a sluiceway.yaml of stacks called ``names``; ``more`` goes on the first, ``extra`` below all."""

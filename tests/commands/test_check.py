@@ -9,7 +9,7 @@ from tests.recorded import recorded
 def test_no_problems(program: Program) -> None:
     ended = program("check")
     assert (ended.code, ended.out, ended.err) == (0, "No problems in 2 stacks.\n", "")
-    assert program.adapter.asked == []
+    assert program.adapter.calls == []
 
 
 def test_all_problems_are_reported_with_file_and_line(program: Program) -> None:

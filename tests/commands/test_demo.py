@@ -9,7 +9,7 @@ from sluiceway.commands.demo import Stop
 from sluiceway.model.changes import Diff
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import Deployed, DriftFound, ToolDiff
-from tests.commands.conftest import Ended, Program
+from tests.commands.conftest import Program, ProgramResult
 from tests.commands.test_replay import record
 from tests.fakes import CONFLICT, DRIFT, UPDATE
 
@@ -20,7 +20,7 @@ STOPS = (
     Stop(DemoCommand.DRIFT, "one", "first", "A drift check.", "web"),
     Stop(DemoCommand.DIFF, "one", "shown", "A diff.", "web"),
 )
-Tour = Callable[..., Ended]
+Tour = Callable[..., ProgramResult]
 
 
 @pytest.fixture
@@ -32,7 +32,7 @@ def tour(program: Program, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> T
     program.adapter.diffs = {"web": ToolDiff(differs=True)}
     monkeypatch.setattr(demo, "TOUR", STOPS)
 
-    def shown(*command: str, recordings: Path = tmp_path / "recordings") -> Ended:
+    def shown(*command: str, recordings: Path = tmp_path / "recordings") -> ProgramResult:
         monkeypatch.setattr(demo, "_find_newest_version", lambda _stop: recordings)
         return program("demo", *command)
 

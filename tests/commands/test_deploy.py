@@ -51,7 +51,7 @@ def test_stale_hash_ends_as_moved_and_shows_the_new_hash(program: Program) -> No
     assert ended.out.startswith("MOVED ")
     assert f"{OTHER} was approved, and the stack now gives {HASH}" in ended.out
     assert ended.out.endswith(f"To deploy exactly this:\n  sluiceway deploy web --hash {HASH}\n")
-    assert "deploy web" not in program.adapter.asked
+    assert "deploy web" not in program.adapter.calls
 
 
 def test_drift_hash_needs_repair_drift(program: Program) -> None:
@@ -74,7 +74,7 @@ def test_in_sync_needs_no_hash(program: Program, arguments: tuple[str, ...]) -> 
     ended = program("deploy", "web", *arguments)
     assert (ended.code, ended.out[:7]) == (0, "IN SYNC")
     assert ("--repair-drift" in ended.out) == bool(arguments)
-    assert "deploy web" not in program.adapter.asked
+    assert "deploy web" not in program.adapter.calls
 
 
 def test_upkeep_of_a_stack_in_sync_needs_no_hash(program: Program) -> None:
@@ -91,7 +91,7 @@ def test_without_hash_or_terminal_it_prints_the_deploy_command(program: Program)
         "  Note: Nothing was deployed. Without a terminal for the prompt, a deploy needs the hash: "
         f"sluiceway deploy web --hash {HASH} --repository a/b\n" in ended.out
     )
-    assert "deploy web" not in program.adapter.asked
+    assert "deploy web" not in program.adapter.calls
     assert program("deploy", "web", "--format", "json").json["stacks"][0]["outcome"] == "refused"
 
 
@@ -121,13 +121,13 @@ def test_any_other_answer_declines(program: Program, terminal: Terminal, answer:
     assert after.startswith("REFUSED   web")
     assert after.endswith("  Note: Nothing was deployed: the answer was no.\n")
     assert "data.greeting" not in after
-    assert "deploy web" not in program.adapter.asked
+    assert "deploy web" not in program.adapter.calls
 
 
 def test_input_typed_before_the_prompt_is_ignored(program: Program, terminal: Terminal) -> None:
     terminal.types("n\n", before="y\n")
     assert program("deploy", "web").code == 1
-    assert "deploy web" not in program.adapter.asked
+    assert "deploy web" not in program.adapter.calls
 
 
 def test_prompt_is_not_written_into_json(program: Program, terminal: Terminal) -> None:
@@ -178,7 +178,7 @@ def test_failed_stack_blocks_its_dependents(program: Program) -> None:
     ended = program("deploy", "app", "base", "--hash", hashes[0], "--hash", hashes[1])
     assert ended.code == 1
     assert "Note: Held back: it depends on base, which failed.\n" in ended.out
-    assert "deploy app" not in program.adapter.asked
+    assert "deploy app" not in program.adapter.calls
 
 
 @pytest.mark.parametrize(("deploys", "code"), [({}, 2), ({"web": CONFLICT}, 1)])
@@ -212,7 +212,7 @@ def test_usage_problems(program: Program, arguments: list[str], message: str) ->
     ended = program("deploy", *arguments)
     assert (ended.code, ended.out) == (2, "")
     assert message in ended.err
-    assert program.adapter.asked == []
+    assert program.adapter.calls == []
 
 
 @pytest.mark.parametrize("hashes", [[HASH], [f"web={HASH}"], [HASH, HASH]])

@@ -68,7 +68,7 @@ def test_a_failure(program: Program) -> None:
 @pytest.mark.parametrize("arguments", [[], ["web", "db"], ["wbe"], ["web", "--format", "json"]])
 def test_usage_problems(program: Program, arguments: list[str]) -> None:
     assert program("diff", *arguments).code == 2
-    assert program.adapter.asked == []
+    assert program.adapter.calls == []
 
 
 def test_bug_shows_only_its_type(program: Program, tmp_path: Path) -> None:

@@ -89,7 +89,7 @@ def test_closed_pipe_does_not_stop_a_deploy(program):
     program.adapter.previews = {"web": (UPDATE,)}
     approved = f"--hash={diff_hash(Diff('web', (UPDATE,)))}"
     ended = writing_to(closed_pipe(), program, "deploy", "web", "-q", approved, "--output=text=report.txt")
-    assert (ended.code, ended.err, program.adapter.asked[-1]) == (1, "", "deploy web")
+    assert (ended.code, ended.err, program.adapter.calls[-1]) == (1, "", "deploy web")
     assert (program.root / "report.txt").read_text().startswith("DEPLOYED  web")
 
 

@@ -8,7 +8,7 @@ import pytest
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from tests.fakes import FindingAdapter, lay_out, pulumi_project
+from tests.fakes import FindingAdapter, pulumi_project, write_files
 
 MISSING = Reason("tool-missing", "pulumi can't be started", "Install it.")
 OLD = Reason("tool-too-old", "pulumi is too old")
@@ -19,7 +19,7 @@ THROWS = Reason("tool-error", "The program failed")
 
 @pytest.fixture
 def pulumi(program, monkeypatch):
-    lay_out(program.root, pulumi_project("infra", "dev"))
+    write_files(program.root, pulumi_project("infra", "dev"))
     return FindingAdapter().install(monkeypatch)
 
 
@@ -81,7 +81,7 @@ def test_exit_code_fails_if_no_stack_was_previewed(program, pulumi):
 
 
 def test_suggested_command_handles_ids_that_look_like_options(program, pulumi):
-    lay_out(program.root, pulumi_project("-a b", "dev", "-x"))
+    write_files(program.root, pulumi_project("-a b", "dev", "-x"))
     pulumi.previews = {item: [Change("urn", "Item", "a", "create")] for item in ("-a b:dev", "-a b:-x")}
     command = shlex.split(program("preview").out.splitlines()[-1])
     assert program(*command[1:]).out.endswith("2 stacks: 2 deployed\n")
@@ -89,7 +89,7 @@ def test_suggested_command_handles_ids_that_look_like_options(program, pulumi):
 
 @pytest.mark.usefixtures("pulumi")
 def test_only_check_reports_a_project_without_stacks(program):
-    lay_out(program.root, pulumi_project("bare"))
+    write_files(program.root, pulumi_project("bare"))
     ended = program("check")
     assert (ended.code, ended.out.startswith("bare/Pulumi.yaml: warning: is a project without a stack")) == (0, True)
     assert "bare" not in program("preview").err

@@ -54,7 +54,7 @@ def test_interrupted_deploy_reports_what_was_deployed(program):
     assert "was interrupted before this stack's deploy began" in web["notes"][0]
     copied = (program.root / "report.md").read_text()
     assert ("### `db`: failed" in copied, "### `web`: refused" in copied) == (True, True)
-    assert "deploy web" not in program.adapter.asked
+    assert "deploy web" not in program.adapter.calls
     assert private_files(program) == []
 
 
@@ -69,4 +69,4 @@ def test_interrupted_prompt_deploys_nothing(program, terminal, monkeypatch):
     ended = program("deploy", "web")
     assert ended.code == 128 + signal.SIGINT
     assert "REFUSED   web" in ended.out.partition("[y/N]")[2]
-    assert "deploy web" not in program.adapter.asked
+    assert "deploy web" not in program.adapter.calls

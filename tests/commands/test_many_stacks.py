@@ -16,7 +16,7 @@ from sluiceway.model.settings import Outputs
 from sluiceway.model.sides import FieldSides
 from tests import fakes
 from tests.commands.conftest import Program, Terminal
-from tests.fakes import CONFLICT, DELETE, DRIFT, UPDATE, CapableAdapter, lay_out
+from tests.fakes import CONFLICT, DELETE, DRIFT, UPDATE, CapableAdapter, write_files
 
 SYSTEM = """
 targets: {staging: {}, prod: {}}
@@ -31,7 +31,7 @@ stacks:
 def system(program: Program, monkeypatch: pytest.MonkeyPatch) -> Program:
     adapter = CapableAdapter(outputs={"infra": Outputs({}, is_deployed=False)})
     monkeypatch.setattr(fakes, "INSTALLED", adapter)
-    lay_out(program.root, {"sluiceway.yaml": SYSTEM, "infra/a": "", "apps/web/a": "", "apps/api/a": ""})
+    write_files(program.root, {"sluiceway.yaml": SYSTEM, "infra/a": "", "apps/web/a": "", "apps/api/a": ""})
     return replace(program, adapter=adapter)
 
 
@@ -74,7 +74,7 @@ def test_globs_and_targets_choose_stacks(system: Program) -> None:
 )
 def test_usage_errors_run_nothing(system: Program, arguments: str, message: str) -> None:
     ended = system(*arguments.split())
-    assert (ended.code, message in ended.err, system.adapter.asked) == (2, True, []), ended.err
+    assert (ended.code, message in ended.err, system.adapter.calls) == (2, True, []), ended.err
 
 
 def test_waiting_fails_nothing_and_counts_as_a_difference(system: Program) -> None:

@@ -24,7 +24,7 @@ def test_one_run_writes_every_format(program: Program) -> None:
         "preview", *(f"--output={form}=report.{form}" for form in ("text", "json", "markdown", "html", "junit"))
     )
     assert ended.code == 0
-    assert program.adapter.asked.count("preview web") == 1
+    assert program.adapter.calls.count("preview web") == 1
     assert files(program) == {f"report.{form}" for form in ("text", "json", "markdown", "html", "junit")}
     assert (program.root / "report.text").read_text() == ended.out
     assert [row["stack"] for row in json.loads((program.root / "report.json").read_text())["stacks"]] == ["db", "web"]
@@ -89,7 +89,7 @@ def test_stacks_has_no_junit_report(program: Program, arguments: tuple[str, ...]
 )
 def test_invalid_output_is_rejected_before_anything_runs(program: Program, typed: str, message: str) -> None:
     ended = program("preview", "--output", typed)
-    assert (ended.code, ended.out, program.adapter.asked) == (2, "", [])
+    assert (ended.code, ended.out, program.adapter.calls) == (2, "", [])
     assert message in ended.err
 
 
@@ -106,7 +106,7 @@ def test_read_only_directory_is_rejected_before_anything_runs(
     os.mkfifo(program.root / "pipe")
     monkeypatch.setattr(os, "access", refused)  # root may write anywhere
     ended = program("preview", "--output", typed)
-    assert (ended.code, ended.out, program.adapter.asked) == (2, "", [])
+    assert (ended.code, ended.out, program.adapter.calls) == (2, "", [])
     assert ended.err == f"sluiceway: --output {typed}: this can't be written: Permission denied; name another file\n"
 
 
@@ -116,13 +116,13 @@ def test_inaccessible_path_is_rejected_before_anything_runs(program: Program, mo
 
     monkeypatch.setattr(module, "_read_mode", refused)
     ended = program("preview", "--output=html=closed/report.html")
-    assert (ended.code, program.adapter.asked) == (2, [])
+    assert (ended.code, program.adapter.calls) == (2, [])
     assert "html=closed/report.html: this can't be written: Permission denied; name another file" in ended.err
 
 
 def test_two_reports_for_one_file(program: Program) -> None:
     ended = program("preview", "--output=html=a", "--output=junit=./a")
-    assert (ended.code, program.adapter.asked) == (2, [])
+    assert (ended.code, program.adapter.calls) == (2, [])
     assert ended.err == "sluiceway: --output: two reports for a: name another file\n"
 
 

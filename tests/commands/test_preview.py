@@ -41,7 +41,7 @@ def test_quiet_prints_nothing_on_stderr(program: Program) -> None:
 
 def test_only_named_stacks_are_previewed(program: Program) -> None:
     assert [row["stack"] for row in program("preview", "web", "web", "--format", "json").json["stacks"]] == ["web"]
-    assert "preview db" not in program.adapter.asked
+    assert "preview db" not in program.adapter.calls
 
 
 def test_stdout_has_only_json(program: Program) -> None:
@@ -108,7 +108,7 @@ def test_exit_codes_of_drift(program: Program, drift_result: object, arguments: 
 def test_invalid_config_runs_nothing(program: Program) -> None:
     program.declare("web", more=", colour: red")
     ended = program("preview", "--format", "json")
-    assert (ended.code, ended.out, program.adapter.asked) == (2, "", [])
+    assert (ended.code, ended.out, program.adapter.calls) == (2, "", [])
     assert "sluiceway.yaml:2: error: stacks[0].colour: unknown key" in ended.err
     assert ended.err.endswith("sluiceway: 1 problem in sluiceway.yaml or the files that it names; nothing was run\n")
 
@@ -205,8 +205,8 @@ def test_a_malformed_env_file_fails_its_stack_by_line_number_only(program: Progr
     assert ended.code == 1
     assert "envFile secrets.env: line 2: expected NAME=value." in ended.out
     assert CANARY not in ended.out + ended.err
-    assert "preview web" not in program.adapter.asked
-    assert "preview db" in program.adapter.asked
+    assert "preview web" not in program.adapter.calls
+    assert "preview db" in program.adapter.calls
 
 
 def test_a_missing_env_file_fails_its_stack(program: Program) -> None:
@@ -274,7 +274,7 @@ def test_unsafe_temporary_directory_fails_early(program: Program, tmp_path: Path
     ended = program("preview", "--format", "json")
     assert (ended.code, ended.out) == (1, "")
     assert "set TMPDIR" in ended.err
-    assert "preview web" not in program.adapter.asked
+    assert "preview web" not in program.adapter.calls
 
 
 def test_in_a_github_job_a_failure_is_an_annotation(program: Program, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -8,7 +8,7 @@ def test_text(program: Program) -> None:
     ended = program("stacks")
     assert ended.code == 0
     assert ended.out == "db\n  path: db\n  tool: fake\nweb\n  path: web\n  tool: fake\n  loud: true\n"
-    assert program.adapter.asked == []
+    assert program.adapter.calls == []
 
 
 def test_json(program: Program) -> None:

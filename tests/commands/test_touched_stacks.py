@@ -89,7 +89,7 @@ def test_a_file_anywhere_in_the_checkout_touches_the_stacks_that_read_it(tmp_pat
     assert {file: find_touched_stacks([project], "deploy", [file])[0] for file in readers} == readers
 
 
-def test_what_a_program_only_mentions_is_still_shared_with_all(tmp_path: Path) -> None:
+def test_file_that_a_program_only_mentions_still_affects_all_stacks(tmp_path: Path) -> None:
     assert (
         find_touched_stacks([project_in(tmp_path, FILES)], "deploy", ["deploy/shared/tags.ts"])[1] == "shared/tags.ts"
     )

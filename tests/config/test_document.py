@@ -238,16 +238,16 @@ def test_alias_bomb_is_refused_fast(most: int, monkeypatch: pytest.MonkeyPatch) 
     assert time.process_time() - begun < 5
 
 
-def any_tree(dice: Random, depth: int = 3) -> Any:
+def any_tree(rng: Random, depth: int = 3) -> Any:
     def text(letters: str) -> str:
-        return "".join(dice.choices(letters, k=dice.randrange(6)))
+        return "".join(rng.choices(letters, k=rng.randrange(6)))
 
-    form, size = dice.randrange(3) if depth else 0, range(dice.randrange(4))
+    form, size = rng.randrange(3) if depth else 0, range(rng.randrange(4))
     if form == 1:
-        return [any_tree(dice, depth - 1) for _ in size]
+        return [any_tree(rng, depth - 1) for _ in size]
     if form == 2:
-        return {text("abc: #\n"): any_tree(dice, depth - 1) for _ in size}
-    return dice.choice([None, True, False, dice.randint(-(10**15), 10**15), text("ab: -#'\"\\\n\té~!&*[]{}?,|>%@`")])
+        return {text("abc: #\n"): any_tree(rng, depth - 1) for _ in size}
+    return rng.choice([None, True, False, rng.randint(-(10**15), 10**15), text("ab: -#'\"\\\n\té~!&*[]{}?,|>%@`")])
 
 
 @for_all(any_tree, examples=100)

@@ -4,17 +4,17 @@ import pytest
 
 from sluiceway.config import search
 from sluiceway.config.discovery import Discovered, discover
-from tests.fakes import lay_out, pulumi_project
+from tests.fakes import pulumi_project, write_files
 
 WEB = {"web/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"}
 
 
 @pytest.fixture
 def repo(tmp_path):
-    lay_out(tmp_path, pulumi_project("infra", "dev", "prod") | WEB)
+    write_files(tmp_path, pulumi_project("infra", "dev", "prod") | WEB)
 
     def result(text=None, files=None, wanted=()):
-        lay_out(tmp_path, {**(files or {}), **({} if text is None else {"sluiceway.yaml": text})})
+        write_files(tmp_path, {**(files or {}), **({} if text is None else {"sluiceway.yaml": text})})
         return discover(tmp_path, wanted=wanted)
 
     return result

@@ -100,7 +100,7 @@ def ticked_at(at: datetime) -> str:
 class Attacker(Forger):
     """Makes random moves. ``target`` is the stack whose row it has last worked on."""
 
-    dice: random.Random
+    rng: random.Random
     told: list[str]
     issue: Callable[[], Issue | None]
     target: str = ""
@@ -110,8 +110,8 @@ class Attacker(Forger):
         """Claim a tick that nobody set, with the time of a real edit or of none."""
         issue, row = self._pick()
         if issue and row:
-            when = ticked_at(self.dice.choice(issue.versions[-3:]).at)
-            self.waiting_record(row.stack, self.dice.choice("abcd"), hash=row.hash, ticked=when, drift=row.drift > 0)
+            when = ticked_at(self.rng.choice(issue.versions[-3:]).at)
+            self.waiting_record(row.stack, self.rng.choice("abcd"), hash=row.hash, ticked=when, drift=row.drift > 0)
             self._tell(f"forges a record of {row.stack}")
 
     def forge_rule(self) -> None:
@@ -119,20 +119,20 @@ class Attacker(Forger):
         issue, row = self._pick()
         if not issue or not row:
             return
-        if self.dice.random() < 0.6:
+        if self.rng.random() < 0.6:
             self.mark(issue, row.stack, self.world.run)
-        if self.dice.random() < 0.6:
-            self.rule_record(row.stack, row.hash, self.world.run, is_started=self.dice.random() < 0.5)
+        if self.rng.random() < 0.6:
+            self.rule_record(row.stack, row.hash, self.world.run, is_started=self.rng.random() < 0.5)
         self._tell(f"forges a rule for {row.stack}")
 
     def forge_status(self) -> None:
         """Make a record wait again, hand it to a run, claim it or end it."""
         state = self.world.server.state
         if state.deployments:
-            record, run = self.dice.choice(state.deployments[-3:]), self.world.run
+            record, run = self.rng.choice(state.deployments[-3:]), self.world.run
             url = f"https://github.com/{state.name}/actions/runs/{run.id}/attempts/{run.attempt}"
-            name = self.dice.choice(["queued", "queued", "in_progress", "success", "error"])
-            self.status(record, name, self.dice.choice(["", url]))
+            name = self.rng.choice(["queued", "queued", "in_progress", "success", "error"])
+            self.status(record, name, self.rng.choice(["", url]))
             self._tell(f"says that record {record.id} is {name}")
 
     def rewrite_row(self) -> None:
@@ -140,7 +140,7 @@ class Attacker(Forger):
         if issue and row:
             text = row.text()
             rewritten = {re.sub(pattern, instead, text, count=1) for pattern, instead in REWRITES} - {text}
-            self.write(issue, _plain(issue).replace(text, self.dice.choice(sorted(rewritten) or [text])))
+            self.write(issue, _plain(issue).replace(text, self.rng.choice(sorted(rewritten) or [text])))
             self._tell(f"rewrites the row of {row.stack}")
 
     def move_tick(self) -> None:
@@ -154,7 +154,7 @@ class Attacker(Forger):
     def remove_revision(self) -> None:
         issue = self.issue()
         if issue and issue.versions[1:]:
-            self.dice.choice(issue.versions[-5:-1]).body = None
+            self.rng.choice(issue.versions[-5:-1]).body = None
             self._tell("removes a revision")
 
     def open_second_issue(self) -> None:
@@ -180,9 +180,9 @@ class Attacker(Forger):
             return
         self.delete(used[0])
         self.write(issue, body)
-        for version in versions[index + 1 : -1] if self.dice.random() < 0.5 else ():
+        for version in versions[index + 1 : -1] if self.rng.random() < 0.5 else ():
             version.body = None
-        if self.dice.random() < 0.5:
+        if self.rng.random() < 0.5:
             claims = {name: value for name, value in used[0].payload.items() if name != "behind"}
             self.waiting_record(deploys[-1].stack, "a", **claims)
         self._tell(f"replays the tick of record {used[0].id}")
@@ -194,14 +194,14 @@ class Attacker(Forger):
             return
         named = f'scan-sha="{run.sha}"'
         old = [version.body for version in issue.versions if version.body and named in version.body]
-        self.write(issue, old[-1] if old and self.dice.random() < 0.7 else re.sub(r'scan-sha="\w+"', named, issue.body))
+        self.write(issue, old[-1] if old and self.rng.random() < 0.7 else re.sub(r'scan-sha="\w+"', named, issue.body))
         self._pick()
         self._tell(f"turns the issue back to {run.sha[:7]}")
 
     def _pick(self) -> tuple[Issue | None, DashboardRow | None]:
         issue = self.issue()
         rows = [row for row in parse_body(issue.body).rows.values() if row.deployable] if issue else []
-        row = self.dice.choice(rows) if rows else None
+        row = self.rng.choice(rows) if rows else None
         self.target = row.stack if row else ""
         return issue, row
 

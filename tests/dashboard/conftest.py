@@ -9,7 +9,7 @@ from tests.dashboard.world import Cluster, World
 
 @pytest.fixture
 def server():
-    """A stand-in that has to have been asked, and to have answered, as GitHub's descriptions say."""
+    """A fake GitHub. The test fails if a request or response violates GitHub's API descriptions."""
     server = GitHubServer()
     yield server
     assert server.violations == []
@@ -23,13 +23,13 @@ def world(server, tmp_path):
 
 @pytest.fixture
 def ada(server):
-    """Who may deploy."""
+    """A user with write access."""
     return server.person("ada", "write")
 
 
 @pytest.fixture
 def boss(world: World) -> Person:
-    """The one who may deploy. ``web`` would lose an object, and ``db`` has an update."""
+    """The only user who may deploy. ``web`` would lose an object, and ``db`` has an update."""
     person = world.server.person("boss", "admin")
     world.declare(RULES)
     world.cluster.stacks["web"].gone = True

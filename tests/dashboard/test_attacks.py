@@ -255,7 +255,7 @@ FREEZES = ["deploys: false\n", "dashboard: {readOnly: true}\n", "tickers: [ada]\
 
 @pytest.mark.parametrize("change", ["the rules", "the code"])
 @pytest.mark.usefixtures("boss")
-def test_an_old_run_believes_no_marker(world: World, ada: Person, forger: Forger, change: str) -> None:
+def test_old_run_trusts_no_marker(world: World, ada: Person, forger: Forger, change: str) -> None:
     world.merge("tickers: [ada, boss]\n")
     assert world.job("schedule").code == 0
     old, body = world.run, world.dashboard.body

@@ -75,7 +75,7 @@ def test_each_missing_permission_is_named(world, check):
     assert all(f"`{name}: {level}`" in outcome.out for name, level in REQUIRED_PERMISSIONS["check-github"].items())
 
 
-def test_what_github_does_not_answer_is_neither_good_nor_bad(world, check):
+def test_unanswered_check_neither_passes_nor_fails(world, check):
     world.server.faults.plan(Fault.SERVER_ERROR, "graphql History", times=5)
     world.server.faults.plan(Fault.SERVER_ERROR, "repos/delete-deployment", times=5)
 

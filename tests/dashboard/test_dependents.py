@@ -31,7 +31,7 @@ def _needing(cluster: Cluster, other: str) -> Callable[[Workplace], tuple[Change
 
 
 @pytest.mark.slow
-def test_what_waited_for_a_deploy_is_previewed_when_it_is_out(world: World, ada: Person) -> None:
+def test_waiting_stack_is_previewed_after_its_dependency_deploys(world: World, ada: Person) -> None:
     ada.tick(1, "**`net`**")
     outcome = world.after_edit()
     assert outcome.code == 0
@@ -43,7 +43,7 @@ def test_what_waited_for_a_deploy_is_previewed_when_it_is_out(world: World, ada:
     assert world.states["web"] == "in-sync"
 
 
-def test_what_fails_all_the_same_is_no_news(world: World, ada: Person) -> None:
+def test_dependent_that_still_fails_is_not_reported_again(world: World, ada: Person) -> None:
     before = world.row("web")
     world.cluster.after_deploy = lambda stack: setattr(world.cluster.stacks[stack], "out", 0)
     ada.tick(1, "**`net`**")

@@ -4,19 +4,19 @@ import pytest
 
 from sluiceway.dashboard.commits.freshness import MAX_SKIPPED_ROWS
 from sluiceway.model.reasons import Reason
-from tests.fakes import FindingAdapter, lay_out, pulumi_project
+from tests.fakes import FindingAdapter, pulumi_project, write_files
 
 MISSING = Reason("tool-missing", "pulumi can't be started", "Install it.")
 
 
 @pytest.fixture
 def pulumi(world, monkeypatch):
-    lay_out(world.root, pulumi_project(".", "dev", "prod"))
+    write_files(world.root, pulumi_project(".", "dev", "prod"))
     return FindingAdapter().install(monkeypatch)
 
 
 @pytest.mark.slow
-def test_stacks_that_nobody_asked_for_leave_all_as_it_was(world, pulumi):
+def test_undeclared_stacks_change_nothing(world, pulumi):
     pulumi.version = MISSING
     outcome = world.job("schedule")
     assert (outcome.code, outcome.outputs["outcome"], outcome.outputs["preview-failed"]) == (0, "ok", "0")
@@ -29,7 +29,7 @@ def test_stacks_that_nobody_asked_for_leave_all_as_it_was(world, pulumi):
 @pytest.mark.slow
 def test_only_some_of_many_skipped_stacks_get_a_row(world, pulumi):
     pulumi.version = MISSING
-    lay_out(world.root, pulumi_project("samples", *map(str, range(MAX_SKIPPED_ROWS))))
+    write_files(world.root, pulumi_project("samples", *map(str, range(MAX_SKIPPED_ROWS))))
     assert world.job("schedule").code == 0
     assert len(world.states) == 3 + MAX_SKIPPED_ROWS
     with world.workflow("workflow_dispatch"):

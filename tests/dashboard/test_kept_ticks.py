@@ -25,7 +25,7 @@ def name_record(world: World, forger: Forger, record: Deployment) -> None:
 
 @pytest.mark.parametrize("tracks", ["left", "removed"])
 @pytest.mark.parametrize("since", ["taken back", "deployed by another tick", "deployed by hand", "another change"])
-def test_a_tick_that_was_put_aside_is_void_once_its_row_has_moved_on(
+def test_saved_tick_is_void_once_its_row_has_changed(
     world: World, boss: Person, forger: Forger, since: str, tracks: str
 ) -> None:
     issue, live, unticked = world.issue(), world.cluster.stacks["web"], world.dashboard.body

@@ -47,7 +47,7 @@ def overtaken(world: World, by: Callable[[], None]) -> None:
 
 
 @pytest.mark.slow
-def test_a_stack_that_came_since_keeps_its_row_and_its_tick(world: World, ada: Person) -> None:
+def test_stack_added_by_a_later_commit_keeps_its_row_and_tick(world: World, ada: Person) -> None:
     world.first_scan()
 
     def by() -> None:
@@ -60,7 +60,7 @@ def test_a_stack_that_came_since_keeps_its_row_and_its_tick(world: World, ada: P
     assert [deploy.stack for deploy in world.cluster.deploys] == ["fresh"]
 
 
-def test_a_stack_that_went_since_does_not_come_back(world: World) -> None:
+def test_stack_removed_by_a_later_commit_is_not_restored(world: World) -> None:
     world.first_scan()
 
     def by() -> None:
@@ -190,9 +190,7 @@ def test_a_success_that_turned_inactive_during_the_shards_is_an_old_one(
 
 
 @pytest.mark.slow
-def test_what_a_run_that_died_deployed_during_the_shards_is_not_as_they_saw_it(
-    world: World, ada: Person, rows: Path
-) -> None:
+def test_shard_result_is_discarded_if_a_crashed_run_deployed_meanwhile(world: World, ada: Person, rows: Path) -> None:
     world.first_scan("web")
     ada.tick(1, "**`web`**")
     dead = world.run = world.server.state.start_run("issues")

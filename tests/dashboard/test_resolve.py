@@ -27,7 +27,7 @@ def refused(world: World, stack: str = "web") -> str:
 
 
 @pytest.mark.parametrize("role", ["read", "triage"])
-def test_who_has_no_write_access_deploys_nothing(world: World, server: GitHubServer, role: str) -> None:
+def test_user_without_write_access_deploys_nothing(world: World, server: GitHubServer, role: str) -> None:
     server.person("tom", role).tick(1, "**`web`**")
     assert "tom has no write access" in refused(world)
     (comment,) = world.issue().comments
@@ -144,7 +144,7 @@ def test_a_comment_about_very_many_ticks_fits(world: World) -> None:
     assert f"\n- and {300 - found.body.count('xxx`')} more" in found.body
 
 
-def test_an_issue_that_is_not_the_dashboard_any_more_says_so(world: World, ada: Person) -> None:
+def test_former_dashboard_issue_says_that_it_is_obsolete(world: World, ada: Person) -> None:
     other = world.server.state.open_issue(world.server.state.account("old", "Bot"), "Old", world.dashboard.body, [])
     ada.tick(other.number, "**`web`**")
     outcome = world.job("issues", world.edited(other.number))
@@ -164,7 +164,7 @@ def test_a_tick_that_had_its_record_gets_no_other_one(world: World, ada: Person)
     assert "This tick was already handled" in world.row("web").text()
 
 
-def test_a_tick_of_somebody_who_changed_their_name_since_is_the_same_tick(world: World, ada: Person) -> None:
+def test_tick_survives_a_renamed_account(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     body = world.dashboard.body
     assert world.after_edit().code == 0
@@ -242,9 +242,9 @@ def test_a_tick_that_a_dead_run_overwrote_is_found_again(world: World, ada: Pers
 
 def test_a_rescan_is_asked_for_by_its_box(world: World, ada: Person) -> None:
     ada.tick(1, "Scan all stacks now")
-    world.cluster.adapter.asked.clear()
+    world.cluster.adapter.calls.clear()
     assert world.after_edit().code == 0
-    assert {"preview db", "preview net", "preview web"} <= set(world.cluster.adapter.asked)
+    assert {"preview db", "preview net", "preview web"} <= set(world.cluster.adapter.calls)
     assert not world.board.rescan
 
 

@@ -25,9 +25,9 @@ def test_from_the_first_scan_to_the_last_deploy(world: World, ada: Person) -> No
 
     # A push narrows the scan.
     world.push("db")
-    world.cluster.adapter.asked.clear()
+    world.cluster.adapter.calls.clear()
     assert world.job("push").code == 0
-    assert [one for one in world.cluster.adapter.asked if one.startswith("preview")] == ["preview db"]
+    assert [one for one in world.cluster.adapter.calls if one.startswith("preview")] == ["preview db"]
     assert world.states == {"db": "pending", "net": "in-sync", "web": "pending"}
 
     # A person's tick deploys exactly the row.

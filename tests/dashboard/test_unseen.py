@@ -65,9 +65,7 @@ def test_a_queued_stack_waits_for_the_scan_of_a_commit_that_touches_it(world: Wo
 
 
 @pytest.mark.slow
-def test_in_jobs_of_their_own_the_scan_is_asked_for_and_says_how_to_go_on(
-    world: World, ada: Person, tmp_path: Path
-) -> None:
+def test_separate_jobs_request_a_scan_that_explains_the_next_step(world: World, ada: Person, tmp_path: Path) -> None:
     world.push(files=["web/README.md"])
     ada.tick(1, "**`web`**")
     with world.workflow("issues"):

@@ -88,9 +88,7 @@ def test_a_scan_carries_no_tick_over_to_other_values(
     assert words in world.row("web").text()
 
 
-def test_of_the_values_nothing_is_left_anywhere_but_a_hash_that_takes_the_key(
-    world: World, ada: Person, web: Web, tmp_path: Path
-) -> None:
+def test_values_leave_no_trace_except_a_keyed_hash(world: World, ada: Person, web: Web, tmp_path: Path) -> None:
     world.job("schedule")
     other, key = world.row("web").hash, "0f" * 16
     world.extra = {"SLUICEWAY_SEAL_KEY": key, "GITHUB_STEP_SUMMARY": str(tmp_path / "summary")}

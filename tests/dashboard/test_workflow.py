@@ -312,7 +312,7 @@ def less(rights: Mapping[str, str]) -> Iterator[dict[str, str]]:
 @pytest.mark.slow
 @pytest.mark.parametrize("repository", ["dashboard"], indirect=True)
 @pytest.mark.parametrize("rights", list(less(FLOWS["dashboard"]["jobs"]["dashboard"]["permissions"])), ids=" ".join)
-def test_a_job_that_lacks_a_right_is_red(repository: Repository, ada: Person, rights: dict[str, str]) -> None:
+def test_job_without_a_required_permission_fails(repository: Repository, ada: Person, rights: dict[str, str]) -> None:
     repository.world.first_scan("web")
     dead_record(repository, ada, "net")()
     repository.taken = {"dashboard": rights}

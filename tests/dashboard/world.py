@@ -34,7 +34,7 @@ _FIRST_SCANS: dict[str, Issue] = {}
 
 @dataclass
 class Live:
-    """One stack: what its code says, what is in the cluster (``out``), and what somebody changed there."""
+    """One stack: the version of its code, the deployed version (``out``), and its drift."""
 
     code: int = 0
     out: int = 0
@@ -53,14 +53,14 @@ class Live:
     def drifted(self) -> tuple[Change, ...]:
         if not self.drift:
             return ()
-        held = (Holder("kubectl-edit", "Update", None, "2026-03-02T08:00:00Z", ("spec.replicas",)),)
+        owners = (Holder("kubectl-edit", "Update", None, "2026-03-02T08:00:00Z", ("spec.replicas",)),)
         name = f"shop/web-{self.drift}"
-        return (Change(f"Deployment/{name}", "Deployment", name, "update", ("spec.replicas",), holders=held),)
+        return (Change(f"Deployment/{name}", "Deployment", name, "update", ("spec.replicas",), holders=owners),)
 
 
 @dataclass(frozen=True)
 class Circumstances:
-    """Who the default branch let deploy a stack when that was done, what it changed, and from which of its codes."""
+    """The facts at the time of a deploy: who was allowed to tick, the changes, and the version of the code."""
 
     tickers: frozenset[str]
     changes: tuple[Change, ...]
@@ -75,7 +75,7 @@ class Circumstances:
 
 @dataclass
 class Deploy:
-    """One deploy that reached the cluster. ``records`` are those that said then that they deploy the stack."""
+    """One deploy that reached the cluster. ``records`` are the stack's deployments that were in progress."""
 
     stack: str
     hash: str
@@ -94,7 +94,7 @@ class SystemAdapter(FakeAdapter):
         return []
 
     def read_outputs(self, place: Workplace) -> Outputs | Failure:
-        outputs = self._answer("outputs", place, self.outputs.get(place.stack.id, {}))
+        outputs = self._scripted_result("outputs", place, self.outputs.get(place.stack.id, {}))
         if isinstance(outputs, Failure):
             return outputs
         return Outputs({name: Output(value) for name, value in outputs.items()}, is_deployed=bool(outputs))
@@ -104,12 +104,12 @@ class SystemAdapter(FakeAdapter):
 
 
 class Cluster:
-    """The stacks as they are, and an adapter that previews and deploys them."""
+    """The state of all stacks, and an adapter that previews and deploys them."""
 
     def __init__(self, names: Sequence[str]) -> None:
         self.stacks = {name: Live() for name in names}
         self.code: Callable[[str], int] = lambda stack: self.stacks[stack].code
-        """What the code of a stack says in the commit that is checked out."""
+        """Returns the version of a stack's code in the checked-out commit."""
         self.deploys: list[Deploy] = []
         self.records: Callable[[str], tuple[int, ...]] = lambda _stack: ()
         """The records by which a stack is being deployed."""
@@ -118,7 +118,7 @@ class Cluster:
         self.after_deploy: Callable[[str], None] = lambda _stack: None
         self.seals: Seals | None = None
         self.facts = Facts(is_first_deploy=False)
-        """Previews have these only together with ``seals``. Without both, no row goes out by rule."""
+        """Previews have these only together with ``seals``. Without both, no row is deployed by a rule."""
         self.newest_codes: dict[str, int] = {}
         """The default branch's code of each stack during its last preview for a deploy."""
         self.adapter = SystemAdapter(
@@ -128,7 +128,7 @@ class Cluster:
         )
 
     def hash(self, stack: str, *, drift: bool = False, code: int | None = None) -> str:
-        """What a row of the stack would have for a hash now."""
+        """Return the hash that the stack's row would have now."""
         live = self.stacks[stack]
         changes = live.changes(self.code(stack) if code is None else code)
         drifted = live.drifted() if drift else ()
@@ -163,7 +163,7 @@ class Cluster:
 
 @dataclass
 class Outcome:
-    """How one command ended."""
+    """The result of one command."""
 
     code: int
     out: str
@@ -181,7 +181,7 @@ class World:
     cluster: Cluster
     extra: dict[str, str] = field(default_factory=dict)
     codes: dict[str, dict[str, int]] = field(default_factory=dict)
-    """What the code of each stack says in each commit."""
+    """The version of each stack's code, by commit."""
     configs: dict[str, str] = field(default_factory=dict)
     """The sluiceway.yaml of the commits before one that :meth:`merge` made."""
     github: GitHub | None = field(init=False)
@@ -210,9 +210,9 @@ class World:
         self.codes[self.tip] = self._tips_code()
         for stack in stacks:
             self.cluster.stacks[stack].code += 1
-        made = self.server.state.push([*(f"{stack}/all.yaml" for stack in stacks), *files])
-        self.codes[made] = self._tips_code()
-        return made
+        sha = self.server.state.push([*(f"{stack}/all.yaml" for stack in stacks), *files])
+        self.codes[sha] = self._tips_code()
+        return sha
 
     def merge(self, more: str = "", **entries: str) -> str:
         """Push another sluiceway.yaml. Runs of earlier commits check out the one that those had."""
@@ -246,9 +246,9 @@ class World:
         return {stack: live.code for stack, live in self.cluster.stacks.items()}
 
     def first_scan(self, *stacks: str) -> None:
-        """Push changes of ``stacks``, and have the dashboard that a first scan makes then.
+        """Push changes of ``stacks``, and create the dashboard that a first scan would write.
 
-        Most tests begin so, and in few ways: each way is scanned once, on a copy of GitHub.
+        Most tests start from one of a few states, so each state is scanned once, on a copy of GitHub.
         """
         if stacks:
             self.push(*stacks)
@@ -269,10 +269,10 @@ class World:
             other.github = InProcess(other.server).client()
             assert (other.job("schedule").code, other.server.violations) == (0, [])
             _FIRST_SCANS[key] = other.dashboard
-        made = _FIRST_SCANS[key]
+        scanned = _FIRST_SCANS[key]
         with self.workflow("schedule"):
-            state.open_issue(state.bot, made.title, made.body, [label.name for label in made.labels])
-        self.cluster.adapter.asked.clear()
+            state.open_issue(state.bot, scanned.title, scanned.body, [label.name for label in scanned.labels])
+        self.cluster.adapter.calls.clear()
 
     # What GitHub's runner does.
 
@@ -283,7 +283,7 @@ class World:
 
     @contextmanager
     def workflow(self, event: str, conclusion: str = "success") -> Iterator[Run]:
-        """A workflow run that ends when this is left."""
+        """Start a workflow run, and end it on exit."""
         self.run = self.server.state.start_run(event)
         try:
             yield self.run
@@ -297,16 +297,16 @@ class World:
     def command(
         self, command: str, event: str = "workflow_dispatch", payload: dict[str, Any] | None = None, **more: Any
     ) -> Outcome:
-        """Run one command in the workflow run that is under way. ``more`` are its options, and VARIABLES."""
-        here = self.root.parent
+        """Run one command in the workflow run that is under way. Upper-case keywords are environment variables."""
+        job_directory = self.root.parent
         payload = {**self._repository(), **(payload or {})}
         if event == "push" and self.run.sha in self.server.state.commits:
             payload.setdefault("before", self.server.state.commits[self.run.sha].parent)
         if "issue" in payload:  # no later than the run that the edit began
             payload["issue"] = {"updated_at": self.run.at.isoformat(), **payload["issue"]}
-        (here / "event.json").write_text(json.dumps(payload))
+        (job_directory / "event.json").write_text(json.dumps(payload))
         for name in ("output", "result.json"):
-            (here / name).unlink(missing_ok=True)
+            (job_directory / name).unlink(missing_ok=True)
         environ = {
             **self.server.environment(),
             "GITHUB_RUN_ID": str(self.run.id),
@@ -314,8 +314,8 @@ class World:
             "GITHUB_SHA": self.run.sha,
             "GITHUB_REF": "refs/heads/main",
             "GITHUB_EVENT_NAME": event,
-            "GITHUB_EVENT_PATH": str(here / "event.json"),
-            "GITHUB_OUTPUT": str(here / "output"),
+            "GITHUB_EVENT_PATH": str(job_directory / "event.json"),
+            "GITHUB_OUTPUT": str(job_directory / "output"),
             **self.extra,
             **{name: value for name, value in more.items() if name.isupper()},
         }
@@ -323,14 +323,18 @@ class World:
             self._publish_config(Path(environ.get("GITHUB_WORKSPACE", self.root)))
         options = {name: value for name, value in more.items() if name.islower()}
         values = options.pop("values", False)
-        invocation = Invocation(command, here / "result.json", github=self.github, now=self.now, **options)
+        invocation = Invocation(command, job_directory / "result.json", github=self.github, now=self.now, **options)
         settings = Arguments(root=self.root, environ=environ, concurrency=1, values=values)
         out, log = io.StringIO(), io.StringIO()
         checkout, adapter = self._at(environ["GITHUB_SHA"]), installed(self.cluster.adapter)
         with redirect_stdout(out), redirect_stderr(log), adapter, checkout:
             code = run_command(settings, lambda output: invocation.run(settings, output))
         return Outcome(
-            code, out.getvalue(), log.getvalue(), self._outputs(here / "output"), _read(here / "result.json")
+            code,
+            out.getvalue(),
+            log.getvalue(),
+            self._outputs(job_directory / "output"),
+            _read(job_directory / "result.json"),
         )
 
     def now(self) -> datetime:
@@ -380,7 +384,7 @@ class World:
         return dict(line.split("=", 1) for line in file.read_text().splitlines())
 
     def edited(self, number: int = 1, login: str = "ada", kind: str = "User") -> dict[str, Any]:
-        """The payload of the event that an edit of the issue makes."""
+        """Return the event payload for an edit of the issue."""
         return {
             "action": "edited",
             "changes": {"body": {"from": ""}},
@@ -393,11 +397,11 @@ class World:
         return self.job("issues", self.edited(self.dashboard.number))
 
     def previewed(self) -> set[str]:
-        """The stacks that were previewed since this was last asked."""
-        asked = self.cluster.adapter.asked
-        found = {one.removeprefix("preview ") for one in asked if one.startswith("preview ")}
-        asked.clear()
-        return found
+        """Return the stacks that were previewed since the last call."""
+        calls = self.cluster.adapter.calls
+        stacks = {call.removeprefix("preview ") for call in calls if call.startswith("preview ")}
+        calls.clear()
+        return stacks
 
     def previewed_for(self, *files: str) -> set[str]:
         """Push files, let the workflow run, and return which stacks were previewed."""
@@ -406,18 +410,19 @@ class World:
         assert self.job("push").code == 0
         return self.previewed()
 
-    # What a person sees.
+    # What a user sees.
 
     def issue(self, number: int = 1) -> Issue:
-        found = self.server.state.issue(number)
-        assert found is not None
-        return found
+        issue = self.server.state.issue(number)
+        assert issue is not None
+        return issue
 
     @property
     def dashboard(self) -> Issue:
         """The open dashboard."""
-        (found,) = [issue for issue in self.server.state.issues if issue.closed is None and issue.author.kind == "Bot"]
-        return found
+        issues = self.server.state.issues
+        (dashboard,) = [issue for issue in issues if issue.closed is None and issue.author.kind == "Bot"]
+        return dashboard
 
     @property
     def board(self) -> Board:
@@ -432,8 +437,9 @@ class World:
 
     def records(self, stack: str) -> list[str]:
         """The newest status of each record of a stack, oldest record first."""
-        found = [one for one in self.server.state.deployments if one.task == f"sluiceway:{stack}"]
-        return [one.statuses[-1].state if one.statuses else "none" for one in sorted(found, key=lambda one: one.id)]
+        records = [record for record in self.server.state.deployments if record.task == f"sluiceway:{stack}"]
+        records.sort(key=lambda record: record.id)
+        return [record.statuses[-1].state if record.statuses else "none" for record in records]
 
 
 def _read(file: Path) -> Any:
@@ -442,7 +448,7 @@ def _read(file: Path) -> Any:
 
 @contextmanager
 def installed(adapter: FakeAdapter) -> Iterator[None]:
-    """Let the registry find ``adapter`` for ``tool: fake``. Inside of itself it does nothing."""
+    """Let the registry find ``adapter`` for ``tool: fake``. A nested use does nothing."""
     if "fake" in registry.BUILT_IN:
         yield
         return

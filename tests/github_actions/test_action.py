@@ -74,7 +74,7 @@ def test_the_lock_is_in_the_ranges_of_the_project() -> None:
         assert one.specifier.contains(locked[canonicalize_name(one.name)]), text
 
 
-def test_what_the_action_installs_is_what_the_tests_run_with() -> None:
+def test_action_installs_the_versions_that_the_tests_use() -> None:
     development = pins((ROOT / "requirements-dev.lock").read_text(encoding="utf-8"))
 
     assert {name: development[name] for name in pins(LOCK)} == pins(LOCK)
@@ -176,7 +176,7 @@ def test_only_auto_gets_the_input_parallel(runner: Runner, command: str, paralle
     assert re.search(rf"detached {command} --root=\. --result=.*result\.json {option} ?--quiet", used.log), used.log
 
 
-def test_no_tool_and_no_argument_has_the_token_and_a_repo_gives_no_module(runner: Runner) -> None:
+def test_token_reaches_no_tool_or_argument_and_no_repo_module_is_imported(runner: Runner) -> None:
     runner.kubectl("exit 0")
     key = runner.job.environment["SLUICEWAY_SEAL_KEY"] = "0f" * 16
     (runner.root.parent / "json.py").write_text("raise SystemExit('the repo was run')\n")
@@ -208,7 +208,7 @@ def test_the_jobs_seal_key_reaches_sluiceway(runner: Runner) -> None:
 
 
 @pytest.mark.parametrize("command", ["scan; touch pwned", "$(touch pwned)", "*", "scan --drift && touch pwned"])
-def test_words_of_a_command_are_words(runner: Runner, command: str) -> None:
+def test_command_arguments_are_not_interpreted_by_the_shell(runner: Runner, command: str) -> None:
     python_that(runner, 'printf "%s\\n" "$@"; exit 2')
     (runner.root.parent / "scan").touch()
     used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command=command)
@@ -219,7 +219,7 @@ def test_words_of_a_command_are_words(runner: Runner, command: str) -> None:
 
 
 @pytest.mark.slow
-def test_a_command_that_is_refused_is_red_and_swallows_no_option_of_the_action(runner: Runner) -> None:
+def test_refused_command_fails_and_consumes_no_option_of_the_action(runner: Runner) -> None:
     used = runner.job.uses(TOKEN, INSTALLED, root="all stacks", command="scan --shard 1/1 --rows")
 
     assert (used.well, used.outputs["result-file"]) == (False, "")
@@ -227,14 +227,14 @@ def test_a_command_that_is_refused_is_red_and_swallows_no_option_of_the_action(r
 
 
 @pytest.mark.slow
-def test_without_a_token_it_says_so(runner: Runner) -> None:
+def test_missing_token_is_reported(runner: Runner) -> None:
     used = runner.job.uses("", INSTALLED, root="all stacks", command="resolve")
 
     assert (used.well, "::error::" in used.log) == (False, True)
 
 
 @pytest.mark.parametrize("signal_number", [signal.SIGINT, pytest.param(signal.SIGTERM, marks=pytest.mark.slow)])
-def test_a_run_that_is_cancelled_ends_well(runner: Runner, signal_number: signal.Signals) -> None:
+def test_cancelled_run_exits_cleanly(runner: Runner, signal_number: signal.Signals) -> None:
     runner.kubectl(f"touch {shlex.quote(str(runner.notes))}.waits; exec sleep 60")
     inputs = {"token": TOKEN, "command": "scan", "root": "all stacks", "parallel": "1"}
     told = Expressions({"inputs": inputs, "steps": {"install": {"outputs": runner.job.steps["install"]}}})

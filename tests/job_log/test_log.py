@@ -14,7 +14,7 @@ import pytest
 from sluiceway.job_log.log import JobLog
 from sluiceway.job_log.masking import Masker, MaybeSecret, mask_url_credentials
 from sluiceway.processes import Command, ProcessRunner
-from tests.strategies import for_all, for_each, some, text_of
+from tests.strategies import for_all, for_each, text_of, tuples_of
 
 CANARY = "c4n4ry-v4lue"
 
@@ -25,7 +25,7 @@ def make_masker(*values: str) -> Masker:
     return masker
 
 
-@for_all(some(text_of("ab\"\\\n'é<", 9, 4), 4), text_of("ab \"\\'é<", 6))
+@for_all(tuples_of(text_of("ab\"\\\n'é<", 9, 4), 4), text_of("ab \"\\'é<", 6))
 def test_no_spelling_of_a_value_remains(values: list[str], separator: str) -> None:
     text = separator.join(["", *values, *(json.dumps(value)[1:-1] for value in values), ""])
     masked = make_masker(*values).mask(text)

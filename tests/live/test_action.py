@@ -45,7 +45,7 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Job:
     return job
 
 
-def test_what_is_installed_is_the_lock_and_this_directory(installed: Job) -> None:
+def test_action_installs_the_lock_file_and_its_own_directory(installed: Job) -> None:
     own = Path(installed.steps["install"]["python"])
     (packages,) = own.parents[1].glob("lib/python3.*/site-packages")
     assert (packages / "sluiceway.pth").read_text() == f"{ROOT}\n"
@@ -80,7 +80,7 @@ def test_two_refs_in_one_job_have_an_environment_each(installed: Job, tmp_path: 
     assert other.steps["install"]["python"] != installed.steps["install"]["python"]
 
 
-def test_what_can_not_be_installed_is_said_and_tried_again(tmp_path: Path) -> None:
+def test_failed_installation_is_reported_and_retried(tmp_path: Path) -> None:
     job = Job(tmp_path, tmp_path, {**bare(python()), **NO_INDEX})
     for _ in range(2):
         used = job.uses(TOKEN, JUST_RUN)

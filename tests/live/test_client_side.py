@@ -376,7 +376,7 @@ def untrack(repo: Repo, trees: list[Any]) -> None:
         repo.server.patch(tree["apiVersion"], tree["kind"], repo.namespace, tree["metadata"]["name"], cleared)
 
 
-def test_what_others_added_to_an_object_without_managed_fields_is_on_the_row(repo: Repo) -> None:
+def test_foreign_fields_of_an_object_without_managed_fields_are_on_the_row(repo: Repo) -> None:
     """Also of a Secret, and of a Service with a fixed node port."""
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "data": {"a": "aGk="}}
     ports = [{"port": 80, "nodePort": 30000 + secrets.randbelow(80)}]
@@ -402,7 +402,7 @@ def test_what_others_added_to_an_object_without_managed_fields_is_on_the_row(rep
     assert "selector" not in repo.live("Service", "web")["spec"]
 
 
-def test_what_the_server_keeps_is_not_on_the_row(repo: Repo, widgets: dict[str, Any]) -> None:
+def test_field_that_the_server_keeps_is_not_on_the_row(repo: Repo, widgets: dict[str, Any]) -> None:
     """What an object has by its name, and what a Service was given, stays although the manifest no longer states it."""
     node_port = 30000 + secrets.randbelow(2700)
     names = widgets["spec"]["names"]
@@ -454,7 +454,7 @@ def service(name: str, **spec: Any) -> dict[str, Any]:
     return {"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": spec}
 
 
-def test_what_the_server_refuses_to_take_out_is_a_failed_deploy(repo: Repo) -> None:
+def test_rejected_field_removal_fails_the_deploy(repo: Repo) -> None:
     """kubectl says "deployed" of it, with a warning: only its second apply is refused."""
     pod = {"restartPolicy": "Never", "containers": [{"name": "a", "image": "b"}]}
     job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "j"}}
@@ -510,7 +510,7 @@ def held_against_the_cluster(repo: Repo, trees: list[Any]) -> Any:
 
 
 @pytest.mark.parametrize("loses", [False, True], ids=["nothing goes", "something goes"])
-def test_what_only_one_object_can_have_is_no_alarm(repo: Repo, loses: bool) -> None:
+def test_unique_allocated_values_cause_no_false_alarm(repo: Repo, loses: bool) -> None:
     spec = {"type": "LoadBalancer", "externalTrafficPolicy": "Local"}
     repo.by_hand("apply", "-f-", content=documents(service("web", **spec, ports=[{"port": 80}])))
     given = repo.live("Service", "web")["spec"]
@@ -561,7 +561,7 @@ def test_an_object_whose_defaults_are_refused_costs_the_others_nothing(repo: Rep
     assert len(seen.argv("apply")) == 2
 
 
-def test_what_only_new_objects_are_given_does_not_come_back(repo: Repo) -> None:
+def test_defaults_for_new_objects_do_not_come_back(repo: Repo) -> None:
     """The default class of an Ingress. A Job's labels, which it has from its template, do."""
     version, default = "networking.k8s.io/v1", {"ingressclass.kubernetes.io/is-default-class": "true"}
     named = {"name": repo.namespace, "annotations": default}

@@ -22,7 +22,7 @@ from recorder.clusters.process_group import PROCESSES_FILE
 from recorder.clusters.start import open_clusters
 from recorder.tools import MissingToolError
 from tests.recorded import MINORS
-from tests.recorder.programs import until
+from tests.recorder.programs import wait_until
 
 pytestmark = pytest.mark.live
 
@@ -207,8 +207,8 @@ def test_nothing_outlives_a_killed_holder(tmp_path: Path, number: signal.Signals
         holder.send_signal(number)
         assert holder.wait(10) == -number
 
-    until(lambda: not directory.exists())
-    until(lambda: not any(process.alive for process in processes.values()))
+    wait_until(lambda: not directory.exists())
+    wait_until(lambda: not any(process.alive for process in processes.values()))
 
 
 def test_the_command_line_keeps_a_cluster_between_commands(tmp_path: Path) -> None:

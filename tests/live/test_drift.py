@@ -174,7 +174,7 @@ def test_beside_an_item_that_we_take_out_another_is_no_drift(repo: Repo) -> None
     assert sorted(names) == ["B", "Z"]
 
 
-def test_what_can_not_be_told_is_said(repo: Repo) -> None:
+def test_undeterminable_drift_is_reported(repo: Repo) -> None:
     repo.only(forceConflicts=True)
     repo.write(
         "app/all.yaml", documents(config_map("stripped"), config_map("removed", data={"k": f"{CANARY}-1", "l": "x"}))

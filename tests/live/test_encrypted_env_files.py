@@ -43,7 +43,7 @@ def test_env_file_is_decrypted_with_the_key_in_the_targets_file(
     sops.encrypt(name, 'export TF_VAR_token="hunter\\"22" # quoted\n')
     key = sops.environment["SOPS_AGE_KEY"].splitlines()[-1]
     files = {"sluiceway.yaml": CONFIG.replace("FILE", name), "key.env": f"SOPS_AGE_KEY={key}\n"}
-    fakes.lay_out(tmp_path, {**files, "db/a": "", "web/a": ""})
+    fakes.write_files(tmp_path, {**files, "db/a": "", "web/a": ""})
     assert run(["check"]) == 0
 
     ended = program("preview", "web:prod")

@@ -22,7 +22,7 @@ def reason(repo: Repo, name: str = "app") -> Any:
     return seen.row["reason"]
 
 
-def test_what_neither_the_cluster_nor_the_set_has(repo: Repo) -> None:
+def test_dependency_missing_from_both_cluster_and_set(repo: Repo) -> None:
     names = ("kind", "account")
     repo.configure(*(repo.stack(name) for name in names))
     part = {"apiVersion": f"{repo.namespace}.example.com/v1", "kind": "Part", "metadata": {"name": "x"}}
@@ -101,7 +101,7 @@ def test_refused_values_stay_inside(repo: Repo) -> None:
         assert answer.code == 1
 
 
-def test_who_may_not_is_told_what(repo: Repo) -> None:
+def test_missing_permission_is_named(repo: Repo) -> None:
     repo.only()
     repo.write("app/x.yaml", documents(config_map("c"), secret("s", p=f"{SECRET}-1")))
     rules = [

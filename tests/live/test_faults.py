@@ -84,7 +84,7 @@ def test_nothing_goes_that_the_newer_one_holds(
         (handed_over, "(stack lodger) took it over"),
     ],
 )
-def test_who_deletes_what_the_newer_one_holds_says_so(
+def test_deploy_reports_deleting_an_object_that_a_newer_deploy_owns(
     stage: KubectlStage, comes: Callable[[KubectlStage, tuple[str, int]], Meeting], by: str
 ) -> None:
     met = comes(stage, DELETE)
@@ -95,7 +95,7 @@ def test_who_deletes_what_the_newer_one_holds_says_so(
     assert by in met.said
 
 
-def test_who_takes_over_after_the_delete_lost_nothing(stage: KubectlStage) -> None:
+def test_takeover_after_the_delete_loses_nothing(stage: KubectlStage) -> None:
     met = handed_over(stage, LOOK_AFTER)
 
     assert (met.outcome, met.lost, met.wrong) == ("deployed", [], [])

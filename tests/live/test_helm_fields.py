@@ -53,7 +53,7 @@ def test_an_object_that_is_there_is_refused_until_handed_over_and_then_taken_ove
 
 
 @pytest.mark.parametrize("has_release", [False, True])
-def test_all_that_kubectl_made_is_handed_over_at_once_and_changes_without_a_repair(
+def test_objects_from_kubectl_are_adopted_at_once_and_change_without_a_repair(
     shop: HelmRepo, has_release: bool
 ) -> None:
     if has_release:

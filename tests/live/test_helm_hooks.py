@@ -31,7 +31,7 @@ def follow(shop: HelmRepo, text: str) -> None:
     shop.by_hand(*shlex.split(command))
 
 
-def test_a_hook_replaces_only_what_is_the_releases_and_a_repair_says_so_too(shop: HelmRepo) -> None:
+def test_hook_replaces_only_objects_of_the_release_also_in_a_repair(shop: HelmRepo) -> None:
     replaced = {f"ConfigMap/{shop.namespace}/settings": "replace"}
     shop.configure(shop.stack())
     shop.chart(config_map("one"), hook(config_map("settings"), EACH))
@@ -76,7 +76,7 @@ def test_a_hook_with_a_new_name_each_time(shop: HelmRepo, ending: str, shown: st
     shop.assert_in_sync()
 
 
-def test_a_drawn_value_deploys_and_what_stands_beside_it_is_covered(shop: HelmRepo) -> None:
+def test_random_value_deploys_and_its_neighbours_are_covered(shop: HelmRepo) -> None:
     shop.configure(shop.stack())
     shop.chart(text=DRAWING, values={"host": "db-one"})
     approved = shop.preview().row["hash"]

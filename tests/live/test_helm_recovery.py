@@ -64,7 +64,7 @@ def test_an_object_that_was_handed_over_outlives_each_failure(shop: HelmRepo, re
     assert uid(shop, "rates") == first
 
 
-def test_what_a_failed_first_deploy_leaves_is_listed(shop: HelmRepo) -> None:
+def test_objects_left_by_a_failed_first_deploy_are_listed(shop: HelmRepo) -> None:
     place = f"{shop.namespace}-2"
     shop.configure(shop.stack(namespace=place, createNamespace=True))
     kept = annotated(config_map("kept"), {"helm.sh/resource-policy": "keep"})
@@ -93,7 +93,7 @@ def test_an_install_that_helm_could_not_record_has_failed(shop: HelmRepo) -> Non
     assert (shop.preview().row["state"], uid(shop, "one")) == ("in-sync", first)
 
 
-def test_what_helm_may_not_delete_is_not_called_deleted(shop: HelmRepo) -> None:
+def test_object_that_helm_may_not_delete_is_not_reported_as_deleted(shop: HelmRepo) -> None:
     install(shop, 1)
     as_robot(shop, "create,patch,update")
     shop.chart(config_map("two"))

@@ -154,7 +154,7 @@ def test_the_crds_of_a_chart_from_a_registry(person: HelmRepo, charts: Charts, h
     assert person.live("Widget", "gear", f"{group}/v1")["spec"] == {"colour": 1}
 
 
-def test_what_is_not_there_is_said(person: HelmRepo, charts: Charts) -> None:
+def test_missing_reference_is_reported(person: HelmRepo, charts: Charts) -> None:
     for name, place in (("gone", "gone"), ("half", "half"), ("lost", OPEN)):
         person.by_hand_helm("repo", "add", name, f"{charts.address}/{place}")
     (Path(person.environment["HELM_REPOSITORY_CACHE"]) / "lost-index.yaml").unlink()

@@ -177,7 +177,7 @@ def test_each_loss_alone_is_never_called_in_sync(shop: HelmRepo) -> None:
     assert {row["state"] for row in shop.preview().rows.values()} == {"in-sync"}
 
 
-def test_what_is_written_otherwise_is_in_sync(shop: HelmRepo) -> None:
+def test_equivalent_spelling_is_in_sync(shop: HelmRepo) -> None:
     shop.configure(shop.stack())
     shop.chart(text="apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata: {a: x, b: 'z'}\n")
     shop.put_out()
@@ -193,7 +193,7 @@ def test_what_is_written_otherwise_is_in_sync(shop: HelmRepo) -> None:
     assert (nothing.row["outcome"], nothing.argv("upgrade")) == ("in-sync", [])
 
 
-def test_an_object_that_stands_twice_is_no_preview(shop: HelmRepo) -> None:
+def test_duplicate_object_fails_the_preview(shop: HelmRepo) -> None:
     shop.configure(shop.stack())
     shop.chart(config_map("c"))
     shop.put_out()

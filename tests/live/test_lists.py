@@ -41,7 +41,7 @@ def expected(namespace: str) -> dict[str, list[str]]:
     return {**found, f"Secret/{namespace}/s": gone[:1]}
 
 
-def test_what_a_dry_run_hides_is_found_in_a_list_too(applied: Repo) -> None:
+def test_change_hidden_by_a_dry_run_is_also_found_in_a_list(applied: Repo) -> None:
     answer = applied.preview()
     assert answer.changes == expected(applied.namespace)
     assert [argv[1] for argv in answer.argv("get") if not argv[1].startswith("-")] == ["ConfigMap.v1."]
@@ -50,7 +50,7 @@ def test_what_a_dry_run_hides_is_found_in_a_list_too(applied: Repo) -> None:
     assert applied.preview().row["state"] == "in-sync"
 
 
-def test_without_the_right_to_list_each_object_is_asked_for_and_nobody_is_told(applied: Repo) -> None:
+def test_objects_are_fetched_singly_and_silently_without_list_permission(applied: Repo) -> None:
     applied.by_hand("create", "serviceaccount", "ci")
     applied.by_hand("apply", "--server-side", "-f", "-", content=documents(ALL_BUT_LIST))
     applied.by_hand("create", "rolebinding", "ci", "--role=ci", f"--serviceaccount={applied.namespace}:ci")

@@ -64,7 +64,7 @@ def test_a_diff_program_is_for_the_eyes_alone(repo: Repo) -> None:
     assert "no differences" in repo.run("diff", "app").err
 
 
-def test_what_a_tool_is_given(repo: Repo) -> None:
+def test_environment_of_a_tool(repo: Repo) -> None:
     noted = repo.machine / "noted"
     repo.hook(f'echo "$1|$KUBERC|$TMPDIR|$INPUT_TOKEN|$GIVEN|$KUBECTL_EXTERNAL_DIFF|$PWD" >> {noted}')
     repo.configure(repo.stack(entry={"envFile": "app.env"}, prune=True))

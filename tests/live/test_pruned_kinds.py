@@ -150,9 +150,7 @@ def beta_deployed(repo: Repo, definition: dict[str, Any]) -> str:
     return f"Widget.{definition['spec']['group']}/{repo.namespace}/w"
 
 
-def test_what_lives_on_at_another_version_than_kubectl_remembers_is_not_gone(
-    repo: Repo, widgets: dict[str, Any]
-) -> None:
+def test_object_served_at_another_version_than_kubectl_cached_is_not_gone(repo: Repo, widgets: dict[str, Any]) -> None:
     address = beta_deployed(repo, widgets)
     repo.remove("app/2.yaml")
     before = repo.preview()
@@ -279,7 +277,7 @@ MEANWHILE = {
 
 
 @pytest.mark.parametrize(("script", "named"), MEANWHILE.values(), ids=MEANWHILE)
-def test_what_changed_since_it_was_judged_is_not_deleted(repo: Repo, script: str, named: str) -> None:
+def test_object_changed_since_the_preview_is_not_deleted(repo: Repo, script: str, named: str) -> None:
     repo.only(prune=True)
     repo.write("app/all.yaml", documents(config_map("k"), config_map("c"), config_map("d")))
     repo.put_out()
@@ -300,7 +298,7 @@ def test_what_changed_since_it_was_judged_is_not_deleted(repo: Repo, script: str
     assert repo.config_maps() == {"c", "d", "k", "new"}
 
 
-def test_what_is_gone_by_itself_meanwhile_is_nothing_to_do(repo: Repo) -> None:
+def test_object_that_disappeared_meanwhile_needs_no_delete(repo: Repo) -> None:
     repo.only(prune=True)
     repo.write("app/all.yaml", documents(config_map("k"), config_map("c"), config_map("d")))
     repo.put_out()
@@ -315,7 +313,7 @@ def test_what_is_gone_by_itself_meanwhile_is_nothing_to_do(repo: Repo) -> None:
     assert repo.config_maps() == {"k"}
 
 
-def test_nobody_says_that_nothing_was_deleted_when_nobody_could_look(repo: Repo) -> None:
+def test_unverified_delete_is_not_reported_as_nothing_deleted(repo: Repo) -> None:
     repo.only(prune=True)
     repo.write("app/all.yaml", documents(config_map("k"), config_map("c"), config_map("d")))
     repo.put_out()

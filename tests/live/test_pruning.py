@@ -134,7 +134,7 @@ def test_a_finalizer_is_named_and_waited_for_no_longer_than_asked(repo: Repo) ->
     assert repo.listed() == ["k"]
 
 
-def test_what_is_kept_is_kept_and_said(repo: Repo) -> None:
+def test_kept_objects_stay_and_are_reported(repo: Repo) -> None:
     bare = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "bare"}}
     marked = config_map("marked", annotations={"sluiceway.dev/prune": "disabled"})
     deployed(repo, config_map("k"), config_map("taken"), config_map("edited"), marked, bare)
@@ -165,7 +165,7 @@ def test_what_is_kept_is_kept_and_said(repo: Repo) -> None:
     assert freed.changes == {f"ConfigMap/{repo.namespace}/marked": "delete"}
 
 
-def test_what_an_object_of_the_manifests_belongs_to_is_kept(repo: Repo) -> None:
+def test_owner_of_a_declared_object_is_kept(repo: Repo) -> None:
     """The cluster deletes what belonged to an object alone: the row said nothing of it."""
     deployed(repo, *(config_map(name) for name in ("owner", "owned", "shared", "k")))
     owners = [
@@ -333,7 +333,7 @@ def test_an_inventory_that_may_not_be_read_is_a_failure(repo: Repo) -> None:
     assert repo.deploy("0" * 16, KUBECONFIG=str(blind)).argv("apply") == []
 
 
-def test_what_others_hold_can_be_unknown(repo: Repo) -> None:
+def test_ownership_by_others_can_be_unknown(repo: Repo) -> None:
     deployed(repo, config_map("a"), config_map("k"))
     holds_now(repo, config_map("k"))
     verbs = ["get", "create", "patch", "delete"]
@@ -457,7 +457,7 @@ def in_context(repo: Repo) -> None:
     repo.by_hand("config", "set-context", "--current", f"--namespace={repo.namespace}")
 
 
-def test_what_kubectl_says_it_did_is_looked_after(repo: Repo) -> None:
+def test_result_reported_by_kubectl_is_verified(repo: Repo) -> None:
     deployed(repo, config_map("k"), config_map("c"))
     holds_now(repo, config_map("k"))
     seen = repo.preview()

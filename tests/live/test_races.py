@@ -14,7 +14,7 @@ PREVIEWS, MOST = 2, 20
 """How many previews there are; more where nobody wrote in the moment that counts."""
 
 
-def test_a_change_of_others_is_never_shown_as_ours_without_a_word(repo: Repo) -> None:
+def test_foreign_change_is_never_silently_shown_as_a_code_change(repo: Repo) -> None:
     repo.only(forceConflicts=True)
     repo.write("app/c.yaml", documents(*(config_map(name) for name in OBJECTS)))
     repo.put_out()

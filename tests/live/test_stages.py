@@ -43,7 +43,7 @@ def applies(answer):
     return sum("--dry-run=server" not in argv for argv in answer.argv("apply"))
 
 
-def test_a_whole_application_goes_out_at_once(repo, widgets):
+def test_whole_application_deploys_at_once(repo, widgets):
     namespace = anew(repo, prune=True, concurrency=2, ignoreDifferences=[{"kind": "Widget", "paths": ["spec.b"]}])
     pod = plain("Pod", "p", spec={"serviceAccountName": "robot", "containers": [{"name": "web", "image": "nginx"}]})
     rest = (pod, plain("ServiceAccount", "robot"), secret("s", p=SECRET), widgets, namespace)
@@ -156,7 +156,7 @@ def test_a_role_goes_before_its_binding_for_who_may_not_bind_any_role(repo):
     assert repo.preview().row["state"] == "in-sync"
 
 
-def test_what_is_wrong_in_any_order_fails_the_preview(repo, widgets):
+def test_error_that_no_order_avoids_fails_the_preview(repo, widgets):
     fields(widgets, a=TEXT)
     new = f"{repo.namespace}-new"
     wrong = {

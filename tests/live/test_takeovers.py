@@ -121,7 +121,7 @@ def test_a_change_by_hand_that_no_apply_can_undo_keeps_the_row(repo, alone):
         assert repo.preview().row["state"] == "preview-failed"
 
 
-def test_who_patched_string_data_is_named_until_the_next_deploy(repo):
+def test_manager_that_patched_string_data_is_named_until_the_next_deploy(repo):
     repo.only()
     repo.write("app/s.yaml", documents(secret("s", key="first-value")))
     repo.put_out()
@@ -156,7 +156,7 @@ def assert_replaced(repo: Repo) -> None:
 
 
 @pytest.mark.parametrize("half_done", [False, True])
-def test_what_was_taken_over_can_be_dropped_and_replaced(repo: Repo, *, half_done: bool) -> None:
+def test_taken_over_field_can_be_dropped_and_replaced(repo: Repo, *, half_done: bool) -> None:
     repo.only()
     repo.write("app/web.yaml", documents(deployment(container=BEFORE)))
     repo.by_hand("create", "-f", "app")

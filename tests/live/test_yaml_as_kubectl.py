@@ -129,7 +129,7 @@ def test_kubectl_keeps_one_of_two_keys_that_are_one_text(kubectl: Kubectl) -> No
     assert all(len(answer["value"]) == 1 for answer in answers)
 
 
-def test_what_kubectl_prints_reads_back(kubectl: Kubectl) -> None:
+def test_kubectl_output_survives_a_round_trip(kubectl: Kubectl) -> None:
     texts = [text for text in HOSTILE_TEXTS if "\x85" not in text]  # kubectl loses a NEL itself: it prints a space
     values = [{"value": text} for text in texts]
     as_keys = [{text: [{text: 1}]} for text in texts]

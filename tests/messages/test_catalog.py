@@ -8,7 +8,7 @@ from tests.messages import catalog
 
 
 @pytest.mark.slow
-def test_what_the_code_can_say_is_found() -> None:
+def test_messages_are_found_in_the_source() -> None:
     problems = {message.words for message in catalog.problem_messages()}
     refusals = {message.words for message in catalog.refusals()}
     reasons = {message.words: message.next_step for message in catalog.reasons()}
@@ -44,7 +44,7 @@ def test_a_reason_without_a_next_step_is_an_error(
 
 
 @pytest.mark.slow
-def test_what_no_case_can_show_is_still_said() -> None:
+def test_messages_without_a_case_are_still_in_the_source() -> None:
     messages = [message.words for message in catalog.problem_messages()]
 
     assert [words for words in catalog.cases()["unseen"] if not any(words in message for message in messages)] == []

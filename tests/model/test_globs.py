@@ -42,7 +42,7 @@ from tests.strategies import any_text, for_all, for_each, text_of
         ("a*b", "a\nb", True),
     ]
 )
-def test_what_a_glob_matches(glob: str, text: str, matches: bool) -> None:
+def test_glob_matching(glob: str, text: str, matches: bool) -> None:
     assert glob_matches(glob, text) is matches
 
 

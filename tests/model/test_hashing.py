@@ -5,20 +5,20 @@ from typing import Any
 
 from sluiceway.model.changes import Change, Diff, Holder, ShownValue
 from sluiceway.model.hashing import canonical_json, diff_hash
-from tests.strategies import builds, dice_itself, for_all, one_of, some, text_of
+from tests.strategies import builds, for_all, one_of, random_generator, text_of, tuples_of
 
 strings = text_of('ab.-/"\\\0\x07\n\x7f\u2028é\uffee😀\U00010000\ud800', 5)
 
 
-def changes(dice):
+def changes(rng):
     """Draw changes at different addresses."""
     generated = []
-    for address in dict.fromkeys(some(strings, 5)(dice)):
+    for address in dict.fromkeys(tuples_of(strings, 5)(rng)):
         side = one_of(None, strings)
-        values = tuple(ShownValue(path, side(dice), side(dice)) for path in dict.fromkeys(some(strings, 3)(dice)))
-        holders = some(builds(Holder, strings, strings, side, side, some(strings, 1)), 2)(dice)
-        update = Change(address, "T", "n", "update", some(strings, 4)(dice), values=values, holders=holders)
-        generated.append(dice.choice([update, Change(address, "T", "n", dice.choice(["create", "delete"]))]))
+        values = tuple(ShownValue(path, side(rng), side(rng)) for path in dict.fromkeys(tuples_of(strings, 3)(rng)))
+        holders = tuples_of(builds(Holder, strings, strings, side, side, tuples_of(strings, 1)), 2)(rng)
+        update = Change(address, "T", "n", "update", tuples_of(strings, 4)(rng), values=values, holders=holders)
+        generated.append(rng.choice([update, Change(address, "T", "n", rng.choice(["create", "delete"]))]))
     return tuple(generated)
 
 
@@ -82,7 +82,7 @@ def test_empty_value_differs_from_missing_value() -> None:
     assert b'"values":[{"old":"","path":"k"}]' in canonical_json(Diff("web", (empty,)))
 
 
-@for_all(diffs, dice_itself, examples=60)
+@for_all(diffs, random_generator, examples=60)
 def test_the_order_of_the_input_never_changes_the_hash(diff: Diff, random: Any) -> None:
     def shuffled(items: tuple[Any, ...]) -> tuple[Any, ...]:
         return tuple(random.sample(items, len(items)))

@@ -1,5 +1,5 @@
 from sluiceway.model.order import code_unit_key, sort_by_code_unit, sorted_unique
-from tests.strategies import any_text, for_all, some
+from tests.strategies import any_text, for_all, tuples_of
 
 
 def units(text: str) -> list[int]:
@@ -24,7 +24,7 @@ def test_prefix_sorts_first() -> None:
     assert sort_by_code_unit(["ab", "a", "", "a\0"]) == ["", "a", "a\0", "ab"]
 
 
-@for_all(some(any_text(6), 8), examples=100)
+@for_all(tuples_of(any_text(6), 8), examples=100)
 def test_the_order_is_that_of_the_code_units(strings: list[str]) -> None:
     assert sort_by_code_unit(strings) == sorted(strings, key=units)
 
@@ -38,6 +38,6 @@ def test_items_are_sorted_by_a_key_and_equal_ones_keep_their_order() -> None:
     assert sort_by_code_unit([("b", 1), ("a", 2), ("b", 0)], key=lambda item: item[0]) == [("a", 2), ("b", 1), ("b", 0)]
 
 
-@for_all(some(any_text(6), 8), examples=100)
+@for_all(tuples_of(any_text(6), 8), examples=100)
 def test_sorted_unique_drops_duplicates(strings: list[str]) -> None:
     assert sorted_unique([*strings, *strings]) == tuple(sorted(set(strings), key=units))

@@ -1,7 +1,7 @@
 from sluiceway.model.paths import Path, write_path
-from tests.strategies import between, for_all, for_each, one_of, some, text_of
+from tests.strategies import for_all, for_each, integers, one_of, text_of, tuples_of
 
-segments = one_of(between(0, 30), text_of('ab_0.-[]"\\ \né', 4))
+segments = one_of(integers(0, 30), text_of('ab_0.-[]"\\ \né', 4))
 
 
 @for_each(
@@ -26,11 +26,11 @@ segments = one_of(between(0, 30), text_of('ab_0.-[]"\\ \né', 4))
         ((), ""),
     ]
 )
-def test_how_a_path_is_written(path: Path, written: str) -> None:
+def test_path_formatting(path: Path, written: str) -> None:
     assert write_path(path) == written
 
 
-@for_all(some(segments, 4), segments, examples=100)
+@for_all(tuples_of(segments, 4), segments, examples=100)
 def test_a_path_begins_with_the_path_above_it(above: list[str | int], segment: str | int) -> None:
     assert write_path([*above, segment]).startswith(write_path(above))
 

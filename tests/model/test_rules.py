@@ -168,7 +168,7 @@ def test_code_runs_only_if_an_item_names_its_type(glob: str, qualifies: bool) ->
     assert judge(row, auto_deploy=items).auto_deploy is qualifies
 
 
-def test_what_is_taken_along_needs_an_item_too() -> None:
+def test_cascaded_change_needs_a_rule_item_too() -> None:
     row = make_row(NAMESPACE, facts=CONTENTS)
     assert judge(row, auto_deploy=(AutoDeployRule(("delete",), "Namespace"),)).auto_deploy is False
     assert judge(row, auto_deploy=(AutoDeployRule(("delete",), "*"),)).auto_deploy is True
@@ -181,21 +181,21 @@ def test_row_can_be_judged_again_under_other_rules() -> None:
     assert judge(unmatched) == make_row(IMAGE)
 
 
-def random_changes(dice: Random) -> tuple[Change, ...]:
+def random_changes(rng: Random) -> tuple[Change, ...]:
     changes = []
-    for number in range(dice.randint(1, 4)):
-        op, object_type = dice.choice(OPS), dice.choice(TYPES)
-        keys = tuple(dice.sample(KEYS, dice.randint(1, 3))) if op in ("update", "replace") else ()
+    for number in range(rng.randint(1, 4)):
+        op, object_type = rng.choice(OPS), rng.choice(TYPES)
+        keys = tuple(rng.sample(KEYS, rng.randint(1, 3))) if op in ("update", "replace") else ()
         changes.append(Change(f"{object_type}/{number}", object_type, str(number), op, keys))
     return tuple(changes)
 
 
-def random_items(dice: Random) -> tuple[AutoDeployRule, ...]:
+def random_items(rng: Random) -> tuple[AutoDeployRule, ...]:
     items = []
-    for _ in range(dice.randint(0, 6)):
-        ops = tuple(dice.sample(OPS, dice.randint(1, 4)))
-        paths = dice.choice((None, tuple(dice.sample(KEYS, dice.randint(1, 4)))))
-        items.append(AutoDeployRule(ops, dice.choice(("*", *TYPES)), paths))
+    for _ in range(rng.randint(0, 6)):
+        ops = tuple(rng.sample(OPS, rng.randint(1, 4)))
+        paths = rng.choice((None, tuple(rng.sample(KEYS, rng.randint(1, 4)))))
+        items.append(AutoDeployRule(ops, rng.choice(("*", *TYPES)), paths))
     return tuple(items)
 
 
@@ -221,7 +221,7 @@ def test_suggested_items_make_the_row_qualify(changes) -> None:
     assert judge(make_row(*changes), auto_deploy=items).auto_deploy
 
 
-@for_all(random_changes, random_items, lambda dice: dice.random(), examples=15)
+@for_all(random_changes, random_items, lambda rng: rng.random(), examples=15)
 def test_nothing_on_the_never_list_qualifies(changes, items, fraction) -> None:
     rules = Rules(auto_deploy=(*items, AutoDeployRule(OPS, "*")))
     stack, row = Stack("app", "app", "fake", rules=rules), make_row(*changes)

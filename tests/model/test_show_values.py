@@ -102,6 +102,6 @@ def test_a_long_text_is_cut_in_the_middle_counted_in_code_points() -> None:
 
 
 @for_all(any_text(80))
-def test_what_is_shown_is_never_longer_than_forty_code_points(text: str) -> None:
+def test_shown_value_has_at_most_forty_code_points(text: str) -> None:
     assert len(shorten(text)) <= 40
     assert (shorten(text) == text) is (len(text) <= 40)

@@ -27,7 +27,7 @@ def test_visible(text: str, seen: str) -> None:
 
 
 @for_all(names)
-def test_what_is_visible_can_be_printed_on_one_line(name: str) -> None:
+def test_visible_text_prints_on_one_line(name: str) -> None:
     assert make_visible(name).isprintable()
 
 

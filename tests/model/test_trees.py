@@ -2,17 +2,17 @@ from typing import Any
 
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float, changed_paths, get_at_path, is_same_tree, leaf_paths
-from tests.strategies import between, flags, for_all, for_each, one_of
+from tests.strategies import booleans, for_all, for_each, integers, one_of
 
-scalars = one_of(None, flags, between(0, 2), one_of("", "1", "a"), Float("1.5"))
+scalars = one_of(None, booleans, integers(0, 2), one_of("", "1", "a"), Float("1.5"))
 
 
-def trees(dice, depth=3):
-    kind = dice.randrange(3) if depth else 0
+def trees(rng, depth=3):
+    kind = rng.randrange(3) if depth else 0
     if kind == 0:
-        return scalars(dice)
-    below = [trees(dice, depth - 1) for _ in range(dice.randint(0, 3))]
-    return below if kind == 1 else dict(zip(dice.sample("abc", len(below)), below, strict=True))
+        return scalars(rng)
+    below = [trees(rng, depth - 1) for _ in range(rng.randint(0, 3))]
+    return below if kind == 1 else dict(zip(rng.sample("abc", len(below)), below, strict=True))
 
 
 def paths(before: Any, after: Any) -> list[Path]:

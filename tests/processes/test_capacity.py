@@ -3,7 +3,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.processes import capacity
-from tests.fakes import lay_out
+from tests.fakes import write_files
 
 GIB = 1024**3
 
@@ -18,8 +18,8 @@ GIB = 1024**3
     ],
 )
 def test_memory_is_the_lowest_limit(tmp_path: Path, cgroup: str, limits: dict[str, str], expected: int) -> None:
-    lay_out(tmp_path, {"proc/meminfo": "MemTotal: 1 kB\nMemAvailable:  8388608 kB\n", "proc/self/cgroup": cgroup})
-    lay_out(tmp_path / "sys/fs/cgroup", limits)
+    write_files(tmp_path, {"proc/meminfo": "MemTotal: 1 kB\nMemAvailable:  8388608 kB\n", "proc/self/cgroup": cgroup})
+    write_files(tmp_path / "sys/fs/cgroup", limits)
     assert capacity.find_usable_memory(tmp_path) == expected
 
 

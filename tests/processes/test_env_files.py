@@ -4,7 +4,7 @@ from pathlib import Path
 import pytest
 
 from sluiceway.processes.env_files import MAX_BYTES, EnvFileProblem, Variables, parse_env, read_env_file
-from tests.strategies import any_text, builds, for_all, for_each, one_of, some, text_of
+from tests.strategies import any_text, builds, for_all, for_each, one_of, text_of, tuples_of
 
 CANARY = "c4n4ry-v4lue"
 
@@ -93,7 +93,9 @@ def test_only_names_are_in_a_repr() -> None:
 NAMES = builds(str.__add__, text_of("Aaz_", 1, 1), text_of("Aaz_09", 4))
 
 
-@for_all(builds(dict, some(builds(lambda *pair: pair, NAMES, one_of(any_text(9), text_of("\\\"'$#n \n\r", 9))), 4)))
+@for_all(
+    builds(dict, tuples_of(builds(lambda *pair: pair, NAMES, one_of(any_text(9), text_of("\\\"'$#n \n\r", 9))), 4))
+)
 def test_any_value_can_be_written_in_double_quotes(values: dict[str, str]) -> None:
     values = {name: value.encode("utf-8", "ignore").decode().replace("\0", "") for name, value in values.items()}
     escapes = str.maketrans({"\\": "\\\\", '"': '\\"', "\r": "\\r", "\n": "\\n"})

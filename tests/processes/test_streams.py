@@ -7,7 +7,7 @@ import pytest
 
 from sluiceway.processes import Command
 from sluiceway.processes.streams import MIB, DeferredRelay, LineSplitter, StderrBuffer, StderrFilter
-from tests.strategies import between, builds, dice_itself, for_all, one_of, some
+from tests.strategies import builds, for_all, integers, one_of, random_generator, tuples_of
 
 COMMAND = Command(("tool",), Path("/"))
 
@@ -40,15 +40,15 @@ class TestLineSplitter:
         assert len(lines._line) <= MIB
 
 
-@for_all(some(one_of(b"a", b"b", b"\r", b"\n", b"\xc3\xa9"), 12), dice_itself, examples=100)
-def test_lines_do_not_depend_on_how_they_are_cut_into_chunks(parts, dice):
+@for_all(tuples_of(one_of(b"a", b"b", b"\r", b"\n", b"\xc3\xa9"), 12), random_generator, examples=100)
+def test_lines_do_not_depend_on_how_they_are_cut_into_chunks(parts, rng):
     content = b"".join(parts)
-    cuts = sorted(some(between(0, len(content)), 6)(dice))
+    cuts = sorted(tuples_of(integers(0, len(content)), 6)(rng))
     chunks = [content[start:end] for start, end in zip([0, *cuts], [*cuts, len(content)], strict=True)]
     assert TestLineSplitter().split(*chunks) == TestLineSplitter().split(content)
 
 
-@for_all(some(builds(bytes, some(between(0, 255), 8)), 6), between(1, 6), examples=100)
+@for_all(tuples_of(builds(bytes, tuples_of(integers(0, 255), 8)), 6), integers(1, 6), examples=100)
 def test_stderr_buffer_keeps_head_and_tail(chunks: list[bytes], max_bytes: int) -> None:
     buffer = StderrBuffer(max_bytes)
     for chunk in chunks:

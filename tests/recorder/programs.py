@@ -1,4 +1,4 @@
-"""Programs that stand in for tools: shell scripts that say a version, note how they were called, and end as told."""
+"""Fake tools: shell scripts that print a version, log their calls and exit with a given code."""
 
 import json
 import shlex
@@ -18,7 +18,7 @@ users: [{{name: {context}, user: {{}}}}]
 """
 
 
-def until(done: Callable[[], bool]) -> None:
+def wait_until(done: Callable[[], bool]) -> None:
     """Wait until ``done``, for 20 seconds at most."""
     deadline = time.monotonic() + 20
     while not done():
@@ -36,7 +36,7 @@ def write_program(path: Path, script: str) -> Path:
 
 @dataclass(frozen=True)
 class Machine:
-    """A machine with nothing on it but what a test installs; ``calls`` tells what was called, one line each."""
+    """A machine with nothing on it but what a test installs; ``calls`` lists the logged calls."""
 
     root: Path
 
@@ -73,11 +73,11 @@ class Machine:
             assert program is not None
             (self.system / name).symlink_to(program)
 
-    def says(self, tool: str, output: str, *, folder: str = "", script: str = "") -> Path:
+    def install(self, tool: str, output: str, *, folder: str = "", script: str = "") -> Path:
         """Install ``tool``, which prints ``output`` when asked for its version and runs ``script`` otherwise."""
         place = self.assets / folder if folder else self.bin
-        asked = '--version*|"version "|"version --"*|"info "*'
-        answer = f'case "$1 $2" in {asked}) printf %s {shlex.quote(output)}; exit;; esac'
+        version_arguments = '--version*|"version "|"version --"*|"info "*'
+        answer = f'case "$1 $2" in {version_arguments}) printf %s {shlex.quote(output)}; exit;; esac'
         return write_program(place / tool, f"{answer}\n{script}")
 
     def calls(self) -> list[str]:
@@ -89,12 +89,12 @@ class Machine:
 
     def with_kind(self, *, create: int = 0, delete: int = 0, context: str = "kind-$name") -> None:
         """Install a Docker engine, a kubectl, and a kind whose commands end with these exit codes."""
-        self.says("docker", "29.0.1")
+        self.install("docker", "29.0.1")
         for client, server in (("v1.34.0", "v1.34.11"), ("v1.37.1", "v1.37.0")):
             versions = {"clientVersion": {"gitVersion": client}, "serverVersion": {"gitVersion": server}}
-            self.says("kubectl", json.dumps(versions), folder=f"kubectl/{client}")
+            self.install("kubectl", json.dumps(versions), folder=f"kubectl/{client}")
         kubeconfig = KUBECONFIG.format(context="CONTEXT")
-        self.says(
+        self.install(
             "kind",
             "kind v0.33.0 go1.26.8 linux/amd64",
             script=f"""

@@ -40,7 +40,7 @@ data:
 
 @dataclass
 class Repo:
-    """A repository in ``root``, and ``cache``, where the recorder finds the tools that a test writes."""
+    """A repository in ``root``, and ``cache``, where the recorder get_case the tools that a test writes."""
 
     root: Path
     cache: Path
@@ -72,23 +72,23 @@ class Repo:
     def recording(self, name: str = "version", version: str = VERSION) -> Path:
         return self.root / "recordings" / "kubectl" / version / f"{name}.yaml"
 
-    def says(self, said: str, version: str = VERSION) -> None:
-        """Let the recorded kubectl of ``version`` say another one."""
-        kept = load_recording(self.recording(version=version))
+    def edit_recorded_version(self, reported: str, version: str = VERSION) -> None:
+        """Let the recorded kubectl of ``version`` report another one."""
+        recording = load_recording(self.recording(version=version))
         command = replace(
-            kept.steps[0].commands[0], stdout=json.dumps({"clientVersion": {"gitVersion": said}}).encode()
+            recording.steps[0].commands[0], stdout=json.dumps({"clientVersion": {"gitVersion": reported}}).encode()
         )
-        store.save(replace(kept, steps=(replace(kept.steps[0], commands=(command,)),)))
+        store.save(replace(recording, steps=(replace(recording.steps[0], commands=(command,)),)))
 
-    def kubectl(self, version: str = VERSION, *, says: str = "", script: str = "") -> Path:
-        """Write a kubectl of ``version`` that ``says`` another one; or a shell ``script`` for all but its version."""
-        answer = json.dumps({"clientVersion": {"gitVersion": says or version}})
+    def kubectl(self, version: str = VERSION, *, reports: str = "", script: str = "") -> Path:
+        """Write a kubectl of ``version`` that ``reports`` another one, and runs ``script`` for other commands."""
+        answer = json.dumps({"clientVersion": {"gitVersion": reports or version}})
         live = json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings"}})
-        finds = f"case \"$*\" in get*--show-managed-fields*) echo '{live}';; esac\n"
-        return self._tool(f"kubectl/{version}/kubectl", answer, finds + script)
+        get_case = f"case \"$*\" in get*--show-managed-fields*) echo '{live}';; esac\n"
+        return self._tool(f"kubectl/{version}/kubectl", answer, get_case + script)
 
     def helm(self, version: str, *, script: str = "") -> Path:
-        """Write a helm of ``version``; or a shell ``script`` for all but its version."""
+        """Write a helm of ``version`` that runs ``script`` for all commands but ``version``."""
         return self._tool(f"helm/{version}/helm", version, script)
 
     def plugin(self, version: str = PLUGIN) -> Path:

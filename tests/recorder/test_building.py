@@ -10,7 +10,7 @@ from typer.testing import CliRunner
 from recorder import building, cli, required_tools, tools
 from recorder.building import BuildError, Recipe
 from recorder.tools import FoundTool
-from tests.recorder.programs import Machine, until, write_program
+from tests.recorder.programs import Machine, wait_until, write_program
 
 ROOT = Path(__file__).parents[2]
 
@@ -177,7 +177,7 @@ def test_a_missing_go_is_named(machine: Machine) -> None:
 
 
 def test_the_command_builds_only_what_is_missing(machine: Machine, calls: Path) -> None:
-    machine.says("etcd", "3.5.9")
+    machine.install("etcd", "3.5.9")
     set_built_version(machine, "v0.7.0")
 
     result = CliRunner().invoke(cli.app, ["tools", "--build", "etcd", "kwok", "docker"])
@@ -196,7 +196,7 @@ def test_terminated_build_leaves_nothing(machine: Machine) -> None:
     write_program(machine.bin / "go", f"echo > {machine.root}/started; exec sleep 60")
     argv = [sys.executable, "-m", "recorder", "tools", "--build"]
     with subprocess.Popen(argv, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as command:
-        until((machine.root / "started").exists)
+        wait_until((machine.root / "started").exists)
         command.send_signal(signal.SIGTERM)
         output, _ = command.communicate(timeout=20)
 

@@ -34,7 +34,7 @@ def test_help_names_the_commands() -> None:
 
 
 def test_tools_are_listed_with_version_and_place_or_with_where_they_were_looked_for(machine: Machine) -> None:
-    path = machine.says("kubectl", "v1.34.0", folder="kubectl/v1.34.0")
+    path = machine.install("kubectl", "v1.34.0", folder="kubectl/v1.34.0")
 
     result = run("tools", "kubectl=1.34.0", "kubectl=1.37")
 
@@ -50,7 +50,7 @@ def test_tools_are_listed_with_version_and_place_or_with_where_they_were_looked_
 
 
 def test_tools_are_listed_as_json(machine: Machine) -> None:
-    path = machine.says("kubectl", "v1.34.0", folder="kubectl/v1.34.0")
+    path = machine.install("kubectl", "v1.34.0", folder="kubectl/v1.34.0")
 
     listed = json.loads(run("tools", "kubectl=1.34.0", "kubectl=1.37", "--format", "json").stdout)
 
@@ -101,8 +101,8 @@ def test_all_minors_are_made_by_default(machine: Machine, monkeypatch: pytest.Mo
     run("cluster", "down")
 
 
-def test_what_goes_wrong_is_one_line_and_exit_code_1(machine: Machine) -> None:
-    machine.says("docker", "")
+def test_error_prints_one_line_and_exits_with_1(machine: Machine) -> None:
+    machine.install("docker", "")
 
     result = run("cluster", "up", "--cluster=kind")
 

@@ -74,13 +74,13 @@ def test_record_takes_names_and_a_version(repo: Repo) -> None:
 
 
 @pytest.mark.slow
-def test_a_recording_that_fails_is_the_exit_code(repo: Repo) -> None:
-    repo.kubectl(VERSION, says="v1.30.0")
+def test_failed_recording_sets_the_exit_code(repo: Repo) -> None:
+    repo.kubectl(VERSION, reports="v1.30.0")
     assert record(repo) == pytest.ExitCode.TESTS_FAILED
 
 
 @pytest.mark.parametrize("command", [["record"], ["compare", VERSION, OTHER]])
-def test_a_name_that_is_no_scenario_is_told(repo: Repo, command: list[str]) -> None:
+def test_unknown_scenario_name_is_reported(repo: Repo, command: list[str]) -> None:
     result = run(repo, *command, "absent")
     assert (result.exit_code, result.stderr) == (2, "recorder: there is no scenario absent\n")
 
@@ -101,7 +101,7 @@ def test_compare_says_when_nothing_differs(repo: Repo) -> None:
 
 def test_compare_shows_each_place_that_differs(repo: Repo) -> None:
     assert record(repo) == 0
-    repo.says(TOO_OLD, OTHER)
+    repo.edit_recorded_version(TOO_OLD, OTHER)
     result = run(repo, "compare", VERSION, OTHER, "version")
     assert result.exit_code == 1
     assert 'version: check_version.app.reason.kind: nothing → "tool-too-old"\n' in result.stdout

@@ -56,7 +56,7 @@ def test_the_same_replay_gives_the_same_row_before_and_after(old, capsys):
         (lambda old: old.with_suffix(".yaml").write_text("other"), "update.yaml is there already"),
     ],
 )
-def test_one_that_is_in_doubt_stays_and_the_others_are_converted(old, harm, said):
+def test_doubtful_recording_stays_and_the_others_are_converted(old, harm, said):
     shutil.copytree(old, old.with_name("whole"))
     harm(old)
     before = read_files(old)

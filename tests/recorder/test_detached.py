@@ -67,7 +67,7 @@ def test_cluster_stays_listed_if_delete_fails(machine: Machine) -> None:
 def test_hanging_kind_command_times_out(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     machine.with_kind()
     clusters = detached.start_clusters("kind", ["1.34"], nodes=0)
-    machine.says("kind", "kind v0.33.0", script="exec sleep 60")
+    machine.install("kind", "kind v0.33.0", script="exec sleep 60")
     monkeypatch.setattr(kind, "COMMAND_SECONDS", 0.3)
 
     with pytest.raises(ClusterError, match=r"kind get: timed out after 0\.3 seconds"):

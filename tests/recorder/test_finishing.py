@@ -54,7 +54,7 @@ def first(finished: FinishedTake) -> RecordedCommand:
     return finished.recording.steps[0].commands[0]
 
 
-def test_a_recording_says_what_it_is_and_holds_the_commands_in_order() -> None:
+def test_recording_has_its_metadata_and_the_commands_in_order() -> None:
     version, diff = command("version"), command("diff", "-f", "<set>", outcome=printed("a\n", "b\n", 1))
     made = finish_take(take(version, diff)).recording
     assert made.path == Path("/repo/recordings/kubectl/v1.34.0/update.yaml")
@@ -99,7 +99,7 @@ def test_the_same_version_on_both_sides_is_no_race() -> None:
 
 
 @pytest.mark.parametrize("ended", ["timed-out", "too-large", "interrupted"])
-def test_how_the_recorder_ended_a_tool_is_no_behaviour_of_it(ended: str) -> None:
+def test_termination_by_the_recorder_is_not_recorded_as_tool_behaviour(ended: str) -> None:
     with pytest.raises(TakeError, match=f"step preview: kubectl diff: ended as {ended}"):
         finish_take(take(command("diff", outcome=Outcome(ended))))  # type: ignore[arg-type]
 
@@ -116,7 +116,7 @@ def test_output_that_contains_a_placeholder_is_refused() -> None:
         finish_take(take(command("diff", outcome=printed("<h1>see <root></h1>"))))
 
 
-def test_a_volatile_thing_without_stand_in_is_refused_by_place_and_kind() -> None:
+def test_volatile_value_without_a_stand_in_is_refused_with_its_place_and_kind() -> None:
     with pytest.raises(TakeError) as error:
         finish_take(take(command("diff", outcome=printed("fine\nopen /home/canary/.kube/config\n"))))
     assert str(error.value).startswith(
@@ -125,7 +125,7 @@ def test_a_volatile_thing_without_stand_in_is_refused_by_place_and_kind() -> Non
     assert "canary" not in str(error.value)
 
 
-def test_what_the_manifests_state_is_no_volatile_thing() -> None:
+def test_value_from_the_manifests_is_not_volatile() -> None:
     made = take(command("diff", outcome=printed("path: /home/app/\n")))
     made.steps[0].files = {"app/a.yaml": b"path: /home/app/\n"}
     assert first(finish_take(made)).stdout == b"path: /home/app/\n"

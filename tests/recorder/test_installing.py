@@ -94,7 +94,7 @@ def test_an_unknown_tool_is_not_installed_unless_it_is_named(machine: Machine) -
 
 @pytest.mark.parametrize(("helm", "last"), [("v3.18.0", "--version=v3.15.11"), ("v4.3.0", "--verify=false")])
 def test_helm_installs_its_plugin_into_the_cache(machine: Machine, helm: str, last: str) -> None:
-    machine.says("helm", helm, script=fake_installer(machine, "$HELM_PLUGINS/helm-diff/bin", "diff", "3.15.11"))
+    machine.install("helm", helm, script=fake_installer(machine, "$HELM_PLUGINS/helm-diff/bin", "diff", "3.15.11"))
     assert run("tools", "--install", "helm-diff").exit_code == 0
     assert tools.need("helm-diff").path.is_relative_to(machine.assets)
     assert machine.calls()[0].endswith(last)

@@ -12,7 +12,7 @@ from recorder.clusters.base import ClusterError
 from recorder.clusters.kind import KindCluster
 from recorder.clusters.start import open_cluster
 from recorder.versions import BUILTIN_DIRECTORY, images
-from tests.recorder.programs import Machine, until, write_program
+from tests.recorder.programs import Machine, wait_until, write_program
 
 ROOT = Path(__file__).parents[2]
 
@@ -92,7 +92,7 @@ def test_partly_created_cluster_is_deleted(machine: Machine) -> None:
 
 def test_error_line_is_shown_even_if_long_output_follows(machine: Machine) -> None:
     machine.with_kind()
-    machine.says("kind", "kind v0.33.0", script='[ $1 = delete ] && exit; echo "ERROR: no node"; seq 100; exit 1')
+    machine.install("kind", "kind v0.33.0", script='[ $1 = delete ] && exit; echo "ERROR: no node"; seq 100; exit 1')
 
     with pytest.raises(ClusterError, match=r"its log ends with:\nERROR: no node\n86\n"):
         KindCluster("1.34").__enter__()
@@ -191,8 +191,8 @@ def test_cluster_is_deleted_when_owner_is_killed(machine: Machine, number: signa
         owner.send_signal(number)
         assert owner.wait(10) == -number
 
-    until(lambda: commands(machine) == ["create cluster", "delete cluster"])
-    until(lambda: machine.left_in_temporary() == [])
+    wait_until(lambda: commands(machine) == ["create cluster", "delete cluster"])
+    wait_until(lambda: machine.left_in_temporary() == [])
 
 
 def test_timeout_during_creation_leaves_nothing(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:

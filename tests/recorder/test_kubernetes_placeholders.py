@@ -8,7 +8,7 @@ import yaml
 from recorder.record import volatile
 from recorder.record.kubernetes_placeholders import KubernetesPlaceholders
 from recorder.record.pace import Timeline
-from tests.strategies import between, flags, for_all, one_of
+from tests.strategies import booleans, for_all, integers, one_of
 
 START = datetime(2026, 11, 30, 12, 30, 0, tzinfo=UTC).timestamp()
 ONE = "2f1a7f0e-9d6c-4d1b-8a57-0c2a4f0e1b11"
@@ -73,7 +73,7 @@ def replaced(*texts: str) -> list[str]:
         ('image: "registry:5000/a"', 'image: "registry:5000/a"'),
     ],
 )  # fmt: skip
-def test_each_volatile_thing_has_its_stand_in_and_nothing_else_is_edited(text: str, expected: str) -> None:
+def test_each_volatile_value_gets_its_stand_in_and_nothing_else_changes(text: str, expected: str) -> None:
     assert replaced(text) == [expected]
 
 
@@ -81,7 +81,7 @@ def test_stand_ins_are_numbered_by_first_appearance_over_all_texts() -> None:
     assert replaced(f"uid: {TWO}\nuid: {ONE}", f"uid: {ONE}") == ["uid: <uid-1>\nuid: <uid-2>", "uid: <uid-2>"]
 
 
-def test_a_uid_is_replaced_wherever_it_stands_also_before_it_is_known() -> None:
+def test_uid_is_replaced_everywhere_even_before_it_is_known() -> None:
     assert replaced(f"controller-uid: {ONE}\nname: job-{ONE}", f"uid: {ONE}") == [
         "controller-uid: <uid-1>\nname: job-<uid-1>",
         "uid: <uid-1>",
@@ -114,7 +114,10 @@ def a_document(uid: str, version: int, second: int) -> dict[str, object]:
 
 
 @for_all(
-    lambda dice: str(UUID(int=dice.getrandbits(128))), between(1, 10**9), one_of(between(0, 9), between(0, 1000)), flags
+    lambda rng: str(UUID(int=rng.getrandbits(128))),
+    integers(1, 10**9),
+    one_of(integers(0, 9), integers(0, 1000)),
+    booleans,
 )
 def test_a_document_stays_what_it_was_and_runs_of_one_behaviour_become_the_same(
     uid: str, version: int, second: int, write: bool
@@ -155,7 +158,7 @@ def test_a_document_stays_what_it_was_and_runs_of_one_behaviour_become_the_same(
         ("-----BEGIN CERTIFICATE-----", "a token"),
     ],
 )
-def test_what_has_no_stand_in_is_found_by_line_and_kind(text: str, what: str) -> None:
+def test_value_without_a_stand_in_is_reported_by_line_and_kind(text: str, what: str) -> None:
     ((offset, found),) = volatile.find(f"fine\n{text}\n")
     assert found == what
     assert volatile.describe_position(f"fine\n{text}\n", offset).startswith("line 2, ")
@@ -175,7 +178,7 @@ def test_what_has_no_stand_in_is_found_by_line_and_kind(text: str, what: str) ->
         "2026-11/30 12:30:00",
     ],
 )
-def test_what_is_stable_is_not_found(text: str) -> None:
+def test_stable_values_are_not_reported(text: str) -> None:
     assert list(volatile.find(text)) == []
 
 

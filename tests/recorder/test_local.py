@@ -32,10 +32,10 @@ def started(monkeypatch: pytest.MonkeyPatch) -> list[Identity]:
 
 def install(machine: Machine, *, apiserver: str = KEEP_RUNNING, etcd: str = KEEP_RUNNING) -> None:
     kubernetes = "kubernetes/v1.34.4"
-    machine.says("etcd", "etcd Version: 3.6.13", folder="etcd/v3.6.13", script=etcd)
-    machine.says("kube-apiserver", "Kubernetes v1.34.4", folder=kubernetes, script=apiserver)
-    machine.says("kube-controller-manager", "Kubernetes v1.34.4", folder=kubernetes, script=KEEP_RUNNING)
-    machine.says("kube-scheduler", "Kubernetes v1.34.4", folder=kubernetes, script=KEEP_RUNNING)
+    machine.install("etcd", "etcd Version: 3.6.13", folder="etcd/v3.6.13", script=etcd)
+    machine.install("kube-apiserver", "Kubernetes v1.34.4", folder=kubernetes, script=apiserver)
+    machine.install("kube-controller-manager", "Kubernetes v1.34.4", folder=kubernetes, script=KEEP_RUNNING)
+    machine.install("kube-scheduler", "Kubernetes v1.34.4", folder=kubernetes, script=KEEP_RUNNING)
 
 
 def assert_nothing_left(machine: Machine, started: list[Identity]) -> None:

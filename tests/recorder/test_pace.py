@@ -6,7 +6,7 @@ import pytest
 from recorder.clusters.settle import READINGS
 from recorder.record.pace import MARGIN_SECONDS, Pacer, Timeline
 from sluiceway.processes import Command
-from tests.recorder.stand import NOW, Clock, FakeAdmin
+from tests.recorder.fake_clusters import NOW, Clock, FakeAdmin
 
 
 @dataclass
@@ -62,5 +62,5 @@ def test_a_write_waits_for_a_full_second_and_the_next_command_for_the_controller
     pace.before_step(1)
     for verb in ("diff", "apply", "get", "get"):
         pace.before_command(Command(("tool", verb), Path("/repo"), writes=verb == "apply"))
-        admin.account.append(f"{verb} at {int(clock.time - NOW)}")
-    assert admin.account == ["diff at 1", "apply at 2", *["look"] * READINGS, "get at 2", "get at 2"]
+        admin.calls.append(f"{verb} at {int(clock.time - NOW)}")
+    assert admin.calls == ["diff at 1", "apply at 2", *["look"] * READINGS, "get at 2", "get at 2"]

@@ -113,7 +113,7 @@ def test_invalid_file_is_one_failing_test_and_is_reported_before_recording(
 def test_the_summary_counts_changed_and_unchanged_recordings(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.scenario("other", SCENARIO)
     record(pytester, "once", passed=2)
-    repo.says("v1.34.5")
+    repo.edit_recorded_version("v1.34.5")
     record(pytester, "rewrite", passed=2).stdout.fnmatch_lines(["0 new, 1 changed, 1 unchanged. *"])
 
 
@@ -180,7 +180,7 @@ def test_without_a_mode_a_missing_recording_is_a_failing_test_for_each_version(
 def test_mode_none_only_replays(pytester: pytest.Pytester, repo: Repo) -> None:
     run(pytester, "--record-mode=none", "--cluster=none", outcome={"failed": 1})
     record(pytester, "once", passed=1)
-    repo.kubectl(says="v1.34.9")
+    repo.kubectl(reports="v1.34.9")
     run(pytester, "--record-mode=none", outcome={"passed": 1})
     assert answer(repo) == VERSION
 
@@ -189,7 +189,7 @@ def test_mode_none_only_replays(pytester: pytest.Pytester, repo: Repo) -> None:
 @pytest.mark.usefixtures("recorded")
 def test_mode_once_records_what_has_no_recording_and_nothing_else(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.kubectl(script="exit 1")
-    repo.says("v1.34.5")
+    repo.edit_recorded_version("v1.34.5")
     record(pytester, "once", passed=1)
     assert answer(repo) == "v1.34.5"
 
@@ -238,7 +238,7 @@ def test_a_subset_records_only_itself(pytester: pytest.Pytester, repo: Repo) -> 
 
 @pytest.mark.slow
 def test_a_tool_of_a_wrong_version_is_not_recorded(pytester: pytest.Pytester, repo: Repo) -> None:
-    repo.kubectl(says="v1.35.0")
+    repo.kubectl(reports="v1.35.0")
     result = record(pytester, "rewrite", failed=1)
     result.stdout.fnmatch_lines(["kubectl 1.34.0 was not found*v1.35.0*"])
     assert not (repo.root / "recordings").exists()
@@ -367,7 +367,7 @@ def test_the_snapshot_of_a_scenario_that_is_gone_is_unused(pytester: pytest.Pyte
 
 
 @pytest.mark.slow
-def test_what_tools_wrote_on_stderr_is_shown_with_a_failure(pytester: pytest.Pytester, repo: Repo) -> None:
+def test_tool_stderr_is_shown_with_a_failure(pytester: pytest.Pytester, repo: Repo) -> None:
     repo.write("cache/sluiceway/assets/kubectl/v1.34.0/kubectl", KUBECTL)
     result = record(pytester, "rewrite", failed=1)
     result.stdout.fnmatch_lines(["*stderr of the tools*", "it said this"])

@@ -11,7 +11,7 @@ import pytest
 from recorder.clusters import identity
 from recorder.clusters.base import ClusterError
 from recorder.clusters.process_group import PROCESSES_FILE, ProcessGroup
-from tests.recorder.programs import until
+from tests.recorder.programs import wait_until
 
 ROOT = Path(__file__).parents[2]
 SLEEP = ["/bin/sleep", "60"]
@@ -47,20 +47,20 @@ def test_close_kills_processes_and_removes_directory(group: ProcessGroup) -> Non
 @pytest.mark.parametrize("groups", ["+m", "-m"], ids=["same-group", "own-group"])
 def test_stop_kills_child_processes(group: ProcessGroup, groups: str) -> None:
     group.start("parent", ["/bin/bash", "-c", f"set {groups}; sleep 600 & echo $! ; wait"], {"PATH": "/usr/bin:/bin"})
-    until(lambda: group.read_log("parent").endswith("\n"))
+    wait_until(lambda: group.read_log("parent").endswith("\n"))
     child = identity.identify(int(group.read_log("parent")))
     assert child is not None
 
     group.stop("parent")
 
-    until(lambda: not child.alive)
+    wait_until(lambda: not child.alive)
 
 
 def test_exited_process_has_exit_code_and_log(group: ProcessGroup) -> None:
     group.start("one", ["/bin/sh", "-c", "echo out; echo err >&2; exit 3"], {})
     group.start("two", SLEEP, {})
 
-    until(lambda: bool(group.exit_codes()))
+    wait_until(lambda: bool(group.exit_codes()))
 
     assert group.exit_codes() == {"one": 3}
     assert group.read_log("one") == "out\nerr\n"
@@ -93,7 +93,7 @@ def test_missing_program_is_reported(group: ProcessGroup) -> None:
 
 def test_a_process_sees_only_the_environment_it_is_given(group: ProcessGroup) -> None:
     group.start("one", ["/usr/bin/env"], {"ONLY": "this"})
-    until(lambda: bool(group.exit_codes()))
+    wait_until(lambda: bool(group.exit_codes()))
 
     assert group.read_log("one") == "ONLY=this\n"
 
@@ -121,7 +121,7 @@ def test_failed_cleanup_command_is_reported(tmp_path: Path) -> None:
 def test_close_cleans_up_after_killed_keeper(group: ProcessGroup) -> None:
     group.start("one", SLEEP, {})
     os.kill(group.identities["keeper"].pid, signal.SIGKILL)
-    until(lambda: not group.identities["keeper"].alive)
+    wait_until(lambda: not group.identities["keeper"].alive)
 
     with pytest.raises(ClusterError, match="the helper process that manages the cluster has exited"):
         group.exit_codes()
@@ -149,8 +149,8 @@ def test_keeper_cleans_up_when_owner_is_killed(tmp_path: Path, number: signal.Si
         owner.send_signal(number)
         owner.wait(10)
 
-    until(lambda: not directory.exists())
-    until(lambda: not any(process.alive for process in processes.values()))
+    wait_until(lambda: not directory.exists())
+    wait_until(lambda: not any(process.alive for process in processes.values()))
 
 
 def test_detached_group_runs_until_keeper_gets_sigterm(group: ProcessGroup) -> None:
@@ -162,7 +162,7 @@ def test_detached_group_runs_until_keeper_gets_sigterm(group: ProcessGroup) -> N
     time.sleep(0.2)
     assert sleeper.alive
     os.kill(keeper.pid, signal.SIGTERM)
-    until(lambda: not group.directory.exists())
+    wait_until(lambda: not group.directory.exists())
     assert not sleeper.alive
 
 

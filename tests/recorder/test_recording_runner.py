@@ -22,11 +22,11 @@ class Done:
 class Tool:
     """A runner that answers each command with its number, and keeps an account of what was done in which order."""
 
-    account: list[str] = field(default_factory=list)
+    calls: list[str] = field(default_factory=list)
 
     def start(self, command: Command) -> Done:
-        self.account.append(command.argv[1])
-        return Done(Outcome("exited", len(self.account), b"printed"))
+        self.calls.append(command.argv[1])
+        return Done(Outcome("exited", len(self.calls), b"printed"))
 
     def run(self, command: Command) -> Outcome:
         return self.start(command).wait()
@@ -47,7 +47,7 @@ def command(*words: str, writes: bool = False) -> Command:
     )
 
 
-def test_what_was_run_is_kept_with_placeholders_and_its_outcome(tool: Tool) -> None:
+def test_command_is_recorded_with_placeholders_and_its_outcome(tool: Tool) -> None:
     tape = Tape()
     outcome = recording(tool, tape).run(command("diff", "-f", SET))
     (taken,) = tape.commands
@@ -83,10 +83,10 @@ def test_a_command_that_was_given_up_is_waited_for_at_the_end(tool: Tool) -> Non
 
 @pytest.mark.parametrize("tape", [Tape(), None])
 def test_each_command_waits_for_its_time(tool: Tool, tape: Tape | None) -> None:
-    runner = recording(tool, tape, lambda it: tool.account.append(f"before {it.argv[1]}"))
+    runner = recording(tool, tape, lambda it: tool.calls.append(f"before {it.argv[1]}"))
     runner.run(command("diff"))
     runner.run(command("apply", writes=True))
-    assert tool.account == ["before diff", "diff", "before apply", "apply"]
+    assert tool.calls == ["before diff", "diff", "before apply", "apply"]
 
 
 def test_an_arranged_step_keeps_nothing(tool: Tool) -> None:

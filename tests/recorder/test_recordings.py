@@ -1,4 +1,4 @@
-"""What the repository keeps of real tools: whole, stable, and with no value where none may stand."""
+"""Checks all recordings: they are complete and stable, and their secrets reach no output."""
 
 import json
 import os
@@ -51,7 +51,7 @@ def played(replays: ReplayCache, tool: str) -> list[tuple[Scenario, str, ReplayR
     """The tool's scenarios in every version. Their own tests share the replays, which have no process or network."""
 
     def refuse(*_: object, **__: object) -> None:
-        raise AssertionError("a replay reached for the world")
+        raise AssertionError("a replay started a process or opened a socket")
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("PATH", "")
@@ -209,7 +209,7 @@ def test_values_change_neither_a_hash_nor_a_command(replays: ReplayCache, tool: 
 
 def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:
     for _, _, replayed in played:
-        # The tool's own diff is for a person to see, and masks a Secret itself.
+        # The tool's own diff is meant to show values, and masks a Secret itself.
         assert not IN_SECRETS.search("\n".join(replayed.log_lines)), replayed.recording.path
 
 
@@ -260,8 +260,8 @@ PRINTED = {
 }  # fmt: skip
 
 
-def test_the_canaries_are_where_they_should_be_missed(played, tool: str) -> None:
-    """Without this the tests above could pass on nothing: the values do stand in what the tools print."""
+def test_tool_output_contains_the_canaries(played, tool: str) -> None:
+    """Without this the tests above could pass on nothing: the tools do print the values."""
     printed = "".join(text.decode() for _, _, replayed in played for _, text in replayed.recording.outputs())
     assert [canary for canary in PRINTED[tool] if canary not in printed] == []
 

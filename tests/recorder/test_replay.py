@@ -13,8 +13,8 @@ from recorder.record.takes import record
 from recorder.replay import replay
 from recorder.scenarios.model import Scenario
 from sluiceway.recordings import Invocation, RecordedCommand, Recording, RecordingError
+from tests.recorder.fake_clusters import Clock, FakeResources, tool_finder
 from tests.recorder.repo import VERSION, Repo
-from tests.recorder.stand import Clock, FakeResources, in_cache
 
 TEXT = """\
 description: A stack in sync, before and after an edit.
@@ -39,7 +39,7 @@ def repo(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Repo:
     scenario = Scenario.load(made.scenario("a", TEXT))
     if not RECORDED:
         monkeypatch.setattr(playing, "Timeline", Clock().timeline)
-        with FakeResources(find_tool=in_cache(made.cache)) as stage:
+        with FakeResources(find_tool=tool_finder(made.cache)) as stage:
             RECORDED.append(record(RecordingJob(scenario, VERSION, stage, "local")).recording)
     store.save(replace(RECORDED[0], path=store.recording_path(scenario, VERSION)))
     return made

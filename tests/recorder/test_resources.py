@@ -10,8 +10,8 @@ from recorder.clusters.base import Cluster, ClusterError
 from recorder.record.finishing import TakeError
 from recorder.record.resources import Resources
 from recorder.tools import MissingToolError
+from tests.recorder.fake_clusters import FakeCluster, tool_finder
 from tests.recorder.repo import HELM, OTHER, VERSION, Repo
-from tests.recorder.stand import FakeCluster, in_cache
 
 KUBECONFIG = """\
 current-context: a
@@ -26,7 +26,7 @@ class Clusters:
 
     def __init__(self, directory: Path) -> None:
         self.directory = directory
-        self.account: list[str] = []
+        self.calls: list[str] = []
         self.both = threading.Barrier(2, timeout=10)
         self.together = False
 
@@ -37,11 +37,11 @@ class Clusters:
     def _opened(self, kind: str, minor: str) -> Iterator[Cluster]:
         if self.together:
             self.both.wait()
-        self.account.append(f"open {kind} {minor}")
+        self.calls.append(f"open {kind} {minor}")
         cluster = FakeCluster(minor, self.directory / minor.replace(", nodes: ", "-"))
         cluster.kubeconfig.write_text(KUBECONFIG)
         yield cluster
-        self.account.append(f"close {kind} {minor}")
+        self.calls.append(f"close {kind} {minor}")
 
 
 @pytest.fixture
@@ -54,7 +54,7 @@ def stage(tmp_path: Path, clusters: Clusters) -> Iterator[Resources]:
     repo = Repo(tmp_path / "repo", tmp_path / "cache")
     repo.kubectl(VERSION)
     repo.kubectl(OTHER)
-    with Resources(clusters.open, in_cache(repo.cache)) as made:
+    with Resources(clusters.open, tool_finder(repo.cache)) as made:
         yield made
 
 
@@ -66,21 +66,21 @@ def test_a_path_holds_the_tool_in_its_version_and_what_it_starts(stage: Resource
     assert stage.tool_directory("kubectl", OTHER) != path
 
 
-def test_a_version_that_is_not_there_is_an_error_that_says_where_it_was_looked_for(stage: Resources) -> None:
+def test_missing_version_error_lists_the_searched_places(stage: Resources) -> None:
     with pytest.raises(MissingToolError, match=r"kubectl 1.35.0 was not found"):
         stage.tool_directory("kubectl", "v1.35.0")
 
 
 def test_a_folder_with_another_version_in_it_does_not_count(stage: Resources, tmp_path: Path) -> None:
-    Repo(tmp_path / "repo", tmp_path / "cache").kubectl("v1.36.0", says="v1.36.9")
+    Repo(tmp_path / "repo", tmp_path / "cache").kubectl("v1.36.0", reports="v1.36.9")
     with pytest.raises(MissingToolError):
         stage.tool_directory("kubectl", "v1.36.0")
 
 
-def test_a_machine_without_diff_is_told_so(tmp_path: Path, clusters: Clusters) -> None:
+def test_missing_diff_program_is_reported(tmp_path: Path, clusters: Clusters) -> None:
     repo = Repo(tmp_path / "repo", tmp_path / "cache")
     repo.kubectl()
-    stage = Resources(clusters.open, in_cache(repo.cache), {"PATH": str(tmp_path)})
+    stage = Resources(clusters.open, tool_finder(repo.cache), {"PATH": str(tmp_path)})
     with stage:
         for _scenario in range(2):
             with pytest.raises(TakeError, match="diff is not on PATH"):
@@ -92,23 +92,23 @@ def test_a_cluster_is_made_once_for_a_minor_and_thrown_away_at_the_end(clusters:
     assert stage.get_cluster("local", "1.34") is first
     assert stage.get_cluster("local", "1.37") is not first
     assert first.cluster.minor == "1.34"
-    assert clusters.account == ["open local 1.34", "open local 1.37"]
+    assert clusters.calls == ["open local 1.34", "open local 1.37"]
     stage.__exit__(None, None, None)
-    assert clusters.account[2:] == ["close local 1.37", "close local 1.34"]
+    assert clusters.calls[2:] == ["close local 1.37", "close local 1.34"]
     assert not stage.directory.exists()
 
 
 def test_a_cluster_that_can_not_be_made_is_tried_once(clusters: Clusters, stage: Resources) -> None:
     def refuse(kind: str, minor: str, *, nodes: int) -> AbstractContextManager[Cluster]:
         assert nodes == 0
-        clusters.account.append(f"refuse {kind} {minor}")
+        clusters.calls.append(f"refuse {kind} {minor}")
         raise ClusterError("no engine answers: use --cluster=local")
 
     stage.open_cluster = refuse
     for _ in range(2):
         with pytest.raises(ClusterError, match="use --cluster=local"):
             stage.get_cluster("kind", "1.34")
-    assert clusters.account == ["refuse kind 1.34"]
+    assert clusters.calls == ["refuse kind 1.34"]
 
 
 def test_two_minors_are_made_side_by_side(clusters: Clusters, stage: Resources) -> None:
@@ -127,14 +127,14 @@ def test_a_cluster_with_nodes_is_another_one_but_kind_has_its_own(clusters: Clus
     assert stage.get_cluster("local", "1.34", nodes=1) is stage.get_cluster("local", "1.34", nodes=1)
     assert stage.get_cluster("local", "1.34", nodes=1) is not plain
     assert stage.get_cluster("kind", "1.34", nodes=1) is stage.get_cluster("kind", "1.34")
-    assert clusters.account == ["open local 1.34", "open local 1.34, nodes: 1", "open kind 1.34"]
+    assert clusters.calls == ["open local 1.34", "open local 1.34, nodes: 1", "open kind 1.34"]
 
 
 def test_helm_finds_its_diff_plugin_and_no_other_of_the_person(tmp_path: Path, clusters: Clusters) -> None:
     repo = Repo(tmp_path / "repo", tmp_path / "cache")
     repo.helm(HELM)
     plugin = repo.plugin()
-    with Resources(clusters.open, in_cache(repo.cache)) as stage:
+    with Resources(clusters.open, tool_finder(repo.cache)) as stage:
         variables = stage.base_environment("helm", HELM, tmp_path / "home", tmp_path / "tmp")
         plugins = Path(variables["HELM_PLUGINS"])
         assert [entry.name for entry in plugins.iterdir()] == ["diff"]
@@ -154,7 +154,7 @@ def test_a_plugin_that_is_missing_or_too_old_is_told_with_where_it_was_looked_fo
     repo.helm(HELM)
     if version:
         repo.plugin(version)
-    with Resources(clusters.open, in_cache(repo.cache)) as stage, pytest.raises(MissingToolError) as error:
+    with Resources(clusters.open, tool_finder(repo.cache)) as stage, pytest.raises(MissingToolError) as error:
         stage.base_environment("helm", HELM, tmp_path, tmp_path)
     there = f"v{version}" if version else "none"
     assert f"helm-diff >=3.15.11 was not found: looked in HELM_PLUGINS (none); {tmp_path}/cache" in str(error.value)

@@ -19,7 +19,7 @@ from recorder.services.proxy import ForwardingHandler, open_proxy, serve_on_loop
 from recorder.services.starting import open_services
 from recorder.tools import MissingToolError
 from tests.recorder import compose
-from tests.recorder.programs import Machine, until, write_program
+from tests.recorder.programs import Machine, wait_until, write_program
 
 
 @pytest.fixture
@@ -65,7 +65,7 @@ def test_partly_started_containers_are_removed(docker, tmp_path):
 
 
 def test_missing_compose_is_reported(machine, tmp_path):
-    machine.says("docker", "29.0.1", script="echo unknown command; exit 1")
+    machine.install("docker", "29.0.1", script="echo unknown command; exit 1")
     with pytest.raises(ClusterError, match="unknown command"), open_services(["charts"], tmp_path / "s"):
         pass
 
@@ -83,14 +83,14 @@ def test_a_killed_recorder_leaves_no_container(docker, tmp_path):
 from recorder.services.starting import open_services
 with open_services(["charts"], pathlib.Path(sys.argv[1])): os.kill(os.getpid(), 9)"""
     assert subprocess.run([sys.executable, "-c", program, tmp_path / "s"], timeout=60, check=False).returncode == -9
-    until(lambda: not (tmp_path / "s").exists())
+    wait_until(lambda: not (tmp_path / "s").exists())
     assert (docker.calls()[-1], list(docker.root.glob("*/running"))) == ("down", [])
 
 
 def test_missing_or_crashing_program_is_reported(machine, tmp_path):
     with pytest.raises(MissingToolError, match="crane"), open_services(["registry"], tmp_path / "s"):
         pass
-    machine.says("crane", "0.22.1", script="echo broken; exit 1")
+    machine.install("crane", "0.22.1", script="echo broken; exit 1")
     with pytest.raises(ClusterError, match=r"registry exited .*: broken"), open_services(["registry"], tmp_path / "s"):
         pass
 

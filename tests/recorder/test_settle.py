@@ -7,7 +7,7 @@ from recorder.clusters import admin as admin_module
 from recorder.clusters.admin import Admin, ApiClient
 from recorder.clusters.client import AdminError
 from recorder.clusters.settle import find_unsettled, settle
-from tests.recorder.stand import Nobody
+from tests.recorder.fake_clusters import UnusedApiClient
 
 
 def make_object(kind: str, uid: str = "1", version: str = "1", **fields: Any) -> dict[str, Any]:
@@ -108,7 +108,7 @@ def test_ready_requires_complete_rollout(objects: list[dict[str, Any]], ready: b
 class ScriptedAdmin(Admin):
     """Returns the given readings in order, and then repeats the last one."""
 
-    kube: ApiClient = field(default_factory=Nobody)
+    kube: ApiClient = field(default_factory=UnusedApiClient)
     readings: list[list[dict[str, Any]]] = field(default_factory=list)
     read_count: int = 0
 

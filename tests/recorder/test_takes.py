@@ -21,8 +21,8 @@ from recorder.rules import loading
 from recorder.scenarios.model import Scenario, ScenarioError
 from recorder.tools import MissingToolError
 from sluiceway.adapters.recording import RecordingRules
+from tests.recorder.fake_clusters import Clock, FakeAdmin, FakeResources, tool_finder
 from tests.recorder.repo import HELM, HELM_4, OTHER, VERSION, Repo
-from tests.recorder.stand import Clock, FakeAdmin, FakeResources, in_cache
 from tests.recorder.test_writing import sample
 
 STEPS = """\
@@ -42,7 +42,7 @@ def repo(tmp_path: Path) -> Repo:
 
 @pytest.fixture
 def stage(repo: Repo) -> Iterator[FakeResources]:
-    with FakeResources(find_tool=in_cache(repo.cache)) as made:
+    with FakeResources(find_tool=tool_finder(repo.cache)) as made:
         yield made
 
 
@@ -83,7 +83,7 @@ def counting(tmp_path: Path, answers: Mapping[int, str], last: str) -> str:
 def test_two_takes_that_are_alike_make_a_recording(repo: Repo, session: Open, stage: FakeResources) -> None:
     repo.kubectl()
     finished = record(session("  - preview: recorded\n"))
-    assert stage.admin.account == ["reset shop", "reset shop"]
+    assert stage.admin.calls == ["reset shop", "reset shop"]
     made = finished.recording
     assert (made.cluster, made.versions) == ("local", {"kubectl": VERSION, "server": "v1.34.9"})
     assert [command.invocation.argv[1] for command in made.steps[0].commands][:2] == ["version", "diff"]
@@ -91,12 +91,14 @@ def test_two_takes_that_are_alike_make_a_recording(repo: Repo, session: Open, st
 
 
 @pytest.mark.slow
-def test_one_take_is_enough_when_it_gives_what_is_kept(repo: Repo, session: Open, stage: FakeResources) -> None:
+def test_one_take_is_enough_if_it_matches_the_existing_recording(
+    repo: Repo, session: Open, stage: FakeResources
+) -> None:
     repo.kubectl()
     store.save(record(session("  - preview: recorded\n")).recording)
-    stage.admin.account.clear()
+    stage.admin.calls.clear()
     record(session("  - preview: recorded\n"))
-    assert stage.admin.account == ["reset shop"]
+    assert stage.admin.calls == ["reset shop"]
 
 
 @pytest.mark.slow
@@ -104,7 +106,7 @@ def test_takes_that_differ_are_taken_again(repo: Repo, session: Open, stage: Fak
     repo.kubectl(script=counting(tmp_path, {1: "one", 2: "two"}, "three"))
     finished = record(session("  - preview: recorded\n"))
     assert finished.recording.steps[0].commands[1].stderr == b"three\n"
-    assert len(stage.admin.account) == 4
+    assert len(stage.admin.calls) == 4
 
 
 def test_a_raced_take_is_taken_again(repo: Repo, session: Open, stage: FakeResources, tmp_path: Path) -> None:
@@ -114,11 +116,11 @@ def test_a_raced_take_is_taken_again(repo: Repo, session: Open, stage: FakeResou
     )
     repo.kubectl(script=script)
     record(session("  - preview: recorded\n"))
-    assert len(stage.admin.account) == 3
+    assert len(stage.admin.calls) == 3
 
 
 @pytest.mark.slow
-def test_a_recording_that_is_never_the_same_is_given_up_and_says_where(
+def test_unstable_recording_is_abandoned_and_the_difference_is_shown(
     repo: Repo, session: Open, stage: FakeResources, tmp_path: Path
 ) -> None:
     repo.kubectl(script=counting(tmp_path, {}, f"$(/usr/bin/wc -l < {tmp_path}/count) CANARY"))
@@ -126,10 +128,10 @@ def test_a_recording_that_is_never_the_same_is_given_up_and_says_where(
         record(session("  - preview: recorded\n"))
     assert error.match(r"no two of 10 takes .* differ in step preview, command 2 \(kubectl diff .*\), stderr, line 1")
     assert "CANARY" not in str(error.value)
-    assert len(stage.admin.account) == 10
+    assert len(stage.admin.calls) == 10
 
 
-def test_what_sluiceway_showed_must_be_alike_too(repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_takes_must_also_agree_on_their_results(repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch) -> None:
     repo.kubectl()
     takes = iter(
         [FinishedTake(sample(), {"p": []}), FinishedTake(sample(), {"p": [{}]}), FinishedTake(sample(), {"p": [{}]})]
@@ -172,7 +174,7 @@ def test_the_cluster_is_settled_after_whatever_may_have_written_and_steps_have_s
     repo.kubectl()
     steps = "  - outside: [kubectl, scale]\n  - remove: app\n  - write: app/b.yaml\n    text: '{}'\n"
     made = play_take(session(steps + "  - outside: [kubectl, scale]\n  - check_version: recorded\n"))
-    assert stage.admin.account == ["reset shop", *["look"] * 6]
+    assert stage.admin.calls == ["reset shop", *["look"] * 6]
     assert stage.admin.pods is False
     assert [step for _, step in made.timeline.starts] == [1, 4, 5]
     assert len({second for second, _ in made.timeline.starts}) == 3
@@ -187,7 +189,7 @@ def test_a_recorded_step_keeps_the_files_as_it_saw_them(repo: Repo, session: Ope
 
 
 @pytest.mark.slow
-def test_what_a_step_built_is_neither_kept_nor_there_for_the_next(repo: Repo, session: Open, tmp_path: Path) -> None:
+def test_build_output_is_neither_recorded_nor_left_for_the_next_step(repo: Repo, session: Open, tmp_path: Path) -> None:
     repo.kubectl(
         script=f"[ $1 = diff ] || exit 0; /bin/ls -A . >> {tmp_path}/seen; : > built.tgz; echo x >> settings.yaml"
     )
@@ -199,7 +201,7 @@ def test_what_a_step_built_is_neither_kept_nor_there_for_the_next(repo: Repo, se
     assert made.steps[0].files["app/settings.yaml"] == (repo.root / "examples/small/app/settings.yaml").read_bytes()
 
 
-def test_someone_else_sees_what_someone_else_built(repo: Repo, session: Open, tmp_path: Path) -> None:
+def test_outside_step_sees_the_build_output_of_an_earlier_one(repo: Repo, session: Open, tmp_path: Path) -> None:
     repo.kubectl(script=f"/bin/ls -A app >> {tmp_path}/seen; : > app/built.tgz")
     play_take(session("  - outside: [kubectl, a]\n  - outside: [kubectl, b]\n  - check_version: recorded\n"))
     assert (tmp_path / "seen").read_text().split() == ["settings.yaml", "built.tgz", "settings.yaml"]
@@ -219,7 +221,7 @@ def test_helm_is_recorded_on_nodes_with_its_plugin_and_says_which(
     repo.plugin()
     steps = "  - outside: [helm, list]\n  - outside: [helm, list]\n  - check_version: recorded\n"
     finished = record(session(steps, tool="helm", version=HELM_4))
-    assert set(stage.asked) == {("local", "1.37", 1)}
+    assert set(stage.calls) == {("local", "1.37", 1)}
     assert set(waited) == {True}
     versions = finished.recording.versions
     assert versions == {"helm": HELM_4, "helm-diff": "v3.15.11", "server": "v1.37.9"}
@@ -232,7 +234,7 @@ def test_kubectl_is_recorded_without_nodes_and_waits_for_no_pod(
     monkeypatch.setattr("recorder.record.pace.settle", partial(settled, waited))
     repo.kubectl()
     play_take(session("  - outside: [kubectl, scale]\n  - check_version: recorded\n"))
-    assert stage.asked == [("local", "1.34", 0)]
+    assert stage.calls == [("local", "1.34", 0)]
     assert waited == [False]
 
 
@@ -244,7 +246,7 @@ def test_a_missing_plugin_ends_the_recording_before_anything_is_started(repo: Re
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("version", "kubectl"), [(HELM, VERSION), (HELM_4, OTHER)])
-def test_someone_elses_kubectl_is_of_the_servers_minor_and_their_helm_of_the_version_named(
+def test_outside_kubectl_matches_the_server_and_outside_helm_the_named_version(
     repo: Repo, session: Open, tmp_path: Path, version: str, kubectl: str
 ) -> None:
     for each in (VERSION, OTHER):
@@ -265,7 +267,7 @@ def test_a_version_check_needs_no_cluster_and_waits_for_no_second(
     finished = record(session("  - check_version: recorded\n", kind="none"))
     assert finished.recording.cluster == "none"
     assert finished.recording.versions == {"kubectl": VERSION}
-    assert (stage.asked, clock) == ([], Clock())
+    assert (stage.calls, clock) == ([], Clock())
 
 
 def test_a_scenario_that_needs_a_cluster_is_refused_where_there_is_none(repo: Repo, session: Open) -> None:
@@ -281,7 +283,7 @@ def test_a_cluster_that_is_not_the_recorders_own_any_more_is_not_touched(
     stage.lost = True
     with pytest.raises(ClusterError, match="its kubeconfig leads elsewhere"):
         record(session("  - preview: recorded\n"))
-    assert stage.admin.account == []
+    assert stage.admin.calls == []
 
 
 def test_someone_elses_command_runs_in_the_root_and_may_be_of_another_version(
@@ -294,9 +296,7 @@ def test_someone_elses_command_runs_in_the_root_and_may_be_of_another_version(
     assert (tmp_path / "said").read_text().splitlines() == [f"{VERSION} a", f"{OTHER} b c d", "app", "sluiceway.yaml"]
 
 
-def test_someone_elses_command_that_fails_ends_the_scenario_and_its_words_go_to_the_log(
-    repo: Repo, session: Open
-) -> None:
+def test_failing_outside_command_ends_the_scenario_and_its_output_is_logged(repo: Repo, session: Open) -> None:
     repo.kubectl(script="echo CANARY refused >&2; exit 3")
     said: list[str] = []
     with pytest.raises(ScenarioError) as error:
@@ -305,9 +305,7 @@ def test_someone_elses_command_that_fails_ends_the_scenario_and_its_words_go_to_
     assert said == ["CANARY refused"]
 
 
-def test_someone_elses_command_that_hangs_ends_the_scenario(
-    repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_hanging_outside_command_ends_the_scenario(repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(outside, "TIMEOUT_SECONDS", 0.2)
     repo.kubectl(script="PATH=/usr/bin:/bin exec sleep 30")
     with pytest.raises(ScenarioError, match=r"a.yaml:5: kubectl timed out after 0.2 seconds"):
@@ -327,7 +325,7 @@ def test_a_step_that_may_fail_does_not_stop_it(repo: Repo, session: Open, step: 
     assert len(play_take(session(f"  - {step}\n    may_fail: true\n  - check_version: recorded\n")).steps) == 1
 
 
-def test_someone_elses_command_can_be_killed_on_its_way(repo: Repo, session: Open, tmp_path: Path) -> None:
+def test_outside_command_can_be_killed_while_it_runs(repo: Repo, session: Open, tmp_path: Path) -> None:
     repo.kubectl(script=f"echo began > {tmp_path}/began; PATH=/usr/bin:/bin exec sleep 30")
     play_take(session("  - outside: [kubectl, wait]\n    killed_after: 1\n  - check_version: recorded\n"))
     assert (tmp_path / "began").exists()
@@ -360,9 +358,7 @@ def test_a_command_that_ends_before_it_is_killed_is_not_what_the_scenario_tells(
         play_take(session("  - outside: [kubectl, wait]\n    killed_after: 5\n  - check_version: recorded\n"))
 
 
-def test_a_deploy_that_waits_for_ever_is_ended_and_is_no_recording(
-    repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_hanging_deploy_is_ended_and_not_recorded(repo: Repo, session: Open, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(playing, "MAX_STEP_MINUTES", 0.5 / 60)
     monkeypatch.setattr(playing, "GRACE_SECONDS", 0.1)
     repo.kubectl(script="PATH=/usr/bin:/bin; [ $1 = diff ] && exec sleep 30")

@@ -47,13 +47,13 @@ def test_wanted_version_is_exact_prefix_or_minimum(version: str, wanted: str, *,
     ],
 )
 def test_version_is_parsed_from_tool_output(machine: Machine, tool: str, output: str, version: str) -> None:
-    path = machine.says(tool, output)
+    path = machine.install(tool, output)
 
     assert tools.find(tool) == FoundTool(tool, version, path, "PATH")
 
 
 def test_third_party_tool_is_found_by_version(machine: Machine) -> None:
-    path = machine.says("filesync", "filesync 1.2.0")
+    path = machine.install("filesync", "filesync 1.2.0")
 
     assert tools.need("filesync", "1.2") == FoundTool("filesync", "v1.2.0", path, "PATH")
     with pytest.raises(MissingToolError, match=r"filesync 1\.3 was not found: looked in .*PATH \(v1\.2\.0\)"):
@@ -61,7 +61,7 @@ def test_third_party_tool_is_found_by_version(machine: Machine) -> None:
 
 
 def test_directory_name_is_not_trusted(machine: Machine) -> None:
-    machine.says("kubectl", "v1.37.1", folder="kubectl/v1.34.0")
+    machine.install("kubectl", "v1.37.1", folder="kubectl/v1.34.0")
 
     assert isinstance(tools.find("kubectl", "1.34"), MissingTool)
     assert tools.need("kubectl", "1.37").version == "v1.37.1"
@@ -69,7 +69,7 @@ def test_directory_name_is_not_trusted(machine: Machine) -> None:
 
 def test_the_highest_version_of_the_cache_is_taken(machine: Machine) -> None:
     for version in ("v1.34.9", "v1.34.10", "v1.33.1"):
-        machine.says("kube-apiserver", version, folder=f"kubernetes/{version}")
+        machine.install("kube-apiserver", version, folder=f"kubernetes/{version}")
 
     assert tools.need("kube-apiserver", "1.34").version == "v1.34.10"
     assert tools.need("kube-apiserver").version == "v1.34.10"
@@ -79,11 +79,11 @@ def test_the_highest_version_of_the_cache_is_taken(machine: Machine) -> None:
 def test_places_are_searched_in_order(machine: Machine, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     envtest = tmp_path / "envtest"
     monkeypatch.setenv("KUBEBUILDER_ASSETS", str(envtest))
-    on_path = machine.says("etcd", "3.5.0")
+    on_path = machine.install("etcd", "3.5.0")
     assert path_of(tools.find("etcd")) == on_path
     in_envtest = write_program(envtest / "etcd", "echo 3.5.1")
     assert path_of(tools.find("etcd")) == in_envtest
-    in_cache = machine.says("etcd", "3.6.0", folder="etcd/v3.6.0")
+    in_cache = machine.install("etcd", "3.6.0", folder="etcd/v3.6.0")
 
     assert path_of(tools.find("etcd")) == in_cache
     assert path_of(tools.find("etcd", "3.5.1")) == in_envtest
@@ -91,8 +91,8 @@ def test_places_are_searched_in_order(machine: Machine, tmp_path: Path, monkeypa
 
 
 def test_missing_tool_error_lists_places_and_install_command(machine: Machine) -> None:
-    machine.says("kubectl", "v1.37.1", folder="kubectl/v1.37.1")
-    machine.says("kubectl", "v1.30.0")
+    machine.install("kubectl", "v1.37.1", folder="kubectl/v1.37.1")
+    machine.install("kubectl", "v1.30.0")
 
     with pytest.raises(MissingToolError) as caught:
         tools.need("kubectl", "1.34.0")
@@ -124,9 +124,9 @@ def test_unrunnable_file_counts_as_missing(machine: Machine) -> None:
 
 
 def test_a_replaced_tool_is_asked_again(machine: Machine) -> None:
-    machine.says("etcd", "3.5.0")
+    machine.install("etcd", "3.5.0")
     assert tools.need("etcd").version == "v3.5.0"
-    machine.says("etcd", "version 3.6.0")
+    machine.install("etcd", "version 3.6.0")
 
     assert tools.need("etcd").version == "v3.6.0"
 
@@ -194,7 +194,7 @@ def test_cache_directory_follows_xdg_cache_home(monkeypatch: pytest.MonkeyPatch)
 
 
 def test_all_of_path_is_searched(machine: Machine) -> None:
-    first, second = machine.says("kubectl", "v1.35.0"), write_program(machine.system / "kubectl", "echo v1.34.0")
+    first, second = machine.install("kubectl", "v1.35.0"), write_program(machine.system / "kubectl", "echo v1.34.0")
 
     assert (tools.need("kubectl").path, tools.need("kubectl", "1.34.0").path) == (first, second)
 

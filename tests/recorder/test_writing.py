@@ -12,18 +12,18 @@ from sluiceway.recordings import Invocation, RecordedCommand, RecordedStep, Reco
 from sluiceway.recordings.document import load_document
 from sluiceway.recordings.format import as_bytes, as_text
 from sluiceway.recordings.reading import parse_recording
-from tests.strategies import any_text, between, builds, for_all, one_of, some, text_of
+from tests.strategies import any_text, builds, for_all, integers, one_of, text_of, tuples_of
 
 FILE = Path("update.yaml")
 PIECES = [*"\n\n  \t\r\x85\xa0\u2028\ufeff\x1b\0\udcff#:-'\"\\,{}?*&!|<=~aé😀", "---", "...", "off", "null", "1"]
 texts = one_of(text_of(PIECES, 8), builds(lambda text: text.encode(errors="replace").decode(), any_text(8)))
-contents = one_of(builds(as_bytes, texts), builds(bytes, some(between(0, 255), 8)))
-pairs = builds(dict, some(some(texts, 2, 2), 2))
-asked = builds(Invocation, some(texts, 3), texts, pairs)
-commands = builds(RecordedCommand, asked, one_of(None, between(-9, 255)), contents, contents)
+contents = one_of(builds(as_bytes, texts), builds(bytes, tuples_of(integers(0, 255), 8)))
+pairs = builds(dict, tuples_of(tuples_of(texts, 2, 2), 2))
+asked = builds(Invocation, tuples_of(texts, 3), texts, pairs)
+commands = builds(RecordedCommand, asked, one_of(None, integers(-9, 255)), contents, contents)
 names = one_of("a", "no", "ö d/#x: y", "\udcff", "<<")
-files = builds(dict, some(lambda dice: (names(dice), contents(dice)), 3))
-steps = builds(RecordedStep, texts, one_of("preview"), some(commands, 3), files)
+files = builds(dict, tuples_of(lambda rng: (names(rng), contents(rng)), 3))
+steps = builds(RecordedStep, texts, one_of("preview"), tuples_of(commands, 3), files)
 
 
 def sample(printed=b" a\n-b \n+\tc\n", path=FILE):
@@ -75,7 +75,7 @@ def test_each_output_is_written_once_and_verbatim():
     assert dump(sample()) == WRITTEN
 
 
-@for_all(contents, lambda dice: dice.choice([yaml.SafeLoader, yaml.CSafeLoader]), examples=100)
+@for_all(contents, lambda rng: rng.choice([yaml.SafeLoader, yaml.CSafeLoader]), examples=100)
 def test_any_bytes_read_back_the_same(data, loader):
     text = as_text(data)
     block = format_block(data, 0)
@@ -84,7 +84,7 @@ def test_any_bytes_read_back_the_same(data, loader):
     assert {each if isinstance(each, bytes) else each.encode() for each in (a, b, c, d)} == {data}
 
 
-@for_all(some(steps, 3, 1), texts, examples=40)
+@for_all(tuples_of(steps, 3, 1), texts, examples=40)
 def test_any_recording_reads_back_the_same(drawn, description):
     recording = replace(sample(), steps=drawn, description=description)
     assert parse_recording(dump(recording).encode(), FILE) == recording
@@ -136,7 +136,7 @@ def test_oversized_recording_is_refused_before_it_is_built(text):
         parse_recording(text.encode(), FILE)
 
 
-@for_all(some(steps, 2, 1))
+@for_all(tuples_of(steps, 2, 1))
 def test_a_document_is_loaded_as_pyyaml_loads_it(drawn):
     data = dump(replace(sample(), steps=(*drawn, *drawn))).encode()
     assert load_document(data, max_bytes=10**6, max_depth=8) == yaml.load(data, yaml.CSafeLoader)

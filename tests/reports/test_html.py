@@ -15,7 +15,7 @@ from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import make_visible
 from sluiceway.reports.html import check_html, rows_html, stacks_html
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
-from tests.strategies import HOSTILE, for_all, for_each, rows, some
+from tests.strategies import HOSTILE, for_all, for_each, rows, tuples_of
 
 HASH = "0123456789abcdef"
 PENDING = Row("web", "kubectl", "pending", HASH, 1, (CREATE, DELETE, UPDATE), (DRIFT,), True, notes=("Mind <this>",))
@@ -228,7 +228,7 @@ def test_long_list_of_fields_is_folded_and_counted() -> None:
     assert "<summary>26 fields</summary>" in rows_html([Row("web", "kubectl", "pending", HASH, changes=(change,))])
 
 
-@for_all(some(rows, 3, least=1), examples=10)
+@for_all(tuples_of(rows, 3, min_size=1), examples=10)
 def test_names_never_become_markup(random_rows: list[Row]) -> None:
     html = rows_html(random_rows)
     page = Page(html)

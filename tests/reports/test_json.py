@@ -12,7 +12,7 @@ from sluiceway.model.stacks import Problem, Stack
 from sluiceway.reports.json import check_document, row_document, rows_document, stacks_document, to_json
 from sluiceway.reports.schema import output_schema
 from tests.fakes import UPDATE
-from tests.strategies import for_all, for_each, rows, some
+from tests.strategies import for_all, for_each, rows, tuples_of
 
 SCHEMA = Path(__file__).parents[2] / "schema" / "output.schema.json"
 VALIDATOR = Draft202012Validator(output_schema())
@@ -133,7 +133,7 @@ def test_done_lists_addresses() -> None:
     assert row_document(row)["done"] == {"applied": ["a/b"], "deleted": ["c/d"]}
 
 
-@for_all(some(rows, 3), examples=10)
+@for_all(tuples_of(rows, 3), examples=10)
 def test_every_row_matches_the_schema(random_rows: list[Row]) -> None:
     text = to_json(rows_document(random_rows))
     assert text.isascii()

@@ -12,7 +12,7 @@ from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import make_visible
 from sluiceway.reports.junit import check_junit, rows_junit
 from tests.fakes import DELETE, DRIFT, UPDATE
-from tests.strategies import HOSTILE, flags, for_all, for_each, rows, some
+from tests.strategies import HOSTILE, booleans, for_all, for_each, rows, tuples_of
 
 HASH = "0123456789abcdef"
 PENDING = Row("web", "kubectl", "pending", HASH, 1.25, (DELETE, UPDATE))
@@ -121,7 +121,7 @@ def test_no_rows() -> None:
     assert (report.tests, cases) == (0, {})
 
 
-@for_all(some(rows, 3), flags, examples=10)
+@for_all(tuples_of(rows, 3), booleans, examples=10)
 def test_any_row_is_parseable_and_matches_the_schema(random_rows: list[Row], strict: bool) -> None:
     text = rows_junit(random_rows, strict=strict)
     report = JUnitXml.fromstring(text.encode())

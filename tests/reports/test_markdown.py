@@ -11,7 +11,7 @@ from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import escape_markdown, make_visible, to_code_span
 from sluiceway.reports.markdown import check_markdown, rows_markdown, stacks_markdown, summary_markdown
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
-from tests.strategies import HOSTILE, between, for_all, for_each, names, one_of, rows, some
+from tests.strategies import HOSTILE, for_all, for_each, integers, names, one_of, rows, tuples_of
 
 HASH = "0123456789abcdef"
 ALLOWED_TOKENS = {
@@ -106,7 +106,7 @@ def test_nothing_in_a_sentence_is_linked(name: str) -> None:
     assert not re.search(r"@\w|#\d|GH-\d|://\w|www\.\w", read)
 
 
-@for_all(some(rows, 3, least=1), examples=10)
+@for_all(tuples_of(rows, 3, min_size=1), examples=10)
 def test_names_never_become_markup(input_rows: list[Row]) -> None:
     text = rows_markdown(input_rows)
     assert kinds(text) - {"text_special"} <= ALLOWED_TOKENS
@@ -184,7 +184,7 @@ def test_stacks_that_do_not_fit_are_counted() -> None:
     assert size(text) <= 500
 
 
-@for_all(some(rows, 6, least=1), between(200, 3000), examples=10)
+@for_all(tuples_of(rows, 6, min_size=1), integers(200, 3000), examples=10)
 def test_summary_fits_and_stays_valid_markdown(input_rows: list[Row], max_bytes: int) -> None:
     text = summary_markdown(input_rows, "preview", (), max_bytes)
     assert size(text) <= max_bytes

@@ -4,7 +4,7 @@ from rich.cells import cell_len
 from sluiceway.reports.lines import Line, Span, as_text, make_line
 from sluiceway.reports.terminal import MIN_WIDTH, STYLES, wrap_line
 from sluiceway.reports.text import _OP_SIGNS, _STATE_HEADINGS, row_lines
-from tests.strategies import between, for_all, one_of, rows, text_of
+from tests.strategies import for_all, integers, one_of, rows, text_of
 
 
 def wrapped_text(line: Line, width: int) -> list[str]:
@@ -56,7 +56,7 @@ def test_nothing_is_wrapped_in_a_very_narrow_terminal() -> None:
     assert wrap_line(line, MIN_WIDTH - 1) == [line]
 
 
-@for_all(rows, between(MIN_WIDTH, 120))
+@for_all(rows, integers(MIN_WIDTH, 120))
 def test_no_character_is_lost_and_no_line_is_too_wide(row: object, width: int) -> None:
     for line in row_lines(row):  # type: ignore[arg-type]  # a row
         parts = wrap_line(line, width)
@@ -65,7 +65,7 @@ def test_no_character_is_lost_and_no_line_is_too_wide(row: object, width: int) -
 
 
 @for_all(
-    one_of("a\u0301" * 40, text_of("aÉяשس漢한\u0301\u093f.-(), \u3000©😀", 80)), between(MIN_WIDTH, 40), examples=40
+    one_of("a\u0301" * 40, text_of("aÉяשس漢한\u0301\u093f.-(), \u3000©😀", 80)), integers(MIN_WIDTH, 40), examples=40
 )
 def test_text_in_any_script_is_wrapped(text: str, width: int) -> None:
     parts = wrap_line(make_line(text, hang=4), width)

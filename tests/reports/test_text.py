@@ -12,7 +12,7 @@ from sluiceway.reports.lines import as_text
 from sluiceway.reports.text import block_lines, closing_lines, problem_lines, row_lines, stack_lines
 from sluiceway.reports.view import deploy_command
 from tests.fakes import CREATE, DELETE, DRIFT, UPDATE
-from tests.strategies import HOSTILE, for_all, for_each, rows, some
+from tests.strategies import HOSTILE, for_all, for_each, rows, tuples_of
 
 HASH = "0123456789abcdef"
 DEPLOYMENT = Change(
@@ -212,7 +212,7 @@ def test_stacks_with_their_options() -> None:
     )
 
 
-@for_all(some(rows, 3, least=1), examples=10)
+@for_all(tuples_of(rows, 3, min_size=1), examples=10)
 def test_names_cannot_control_a_terminal(random_rows: list[Row]) -> None:
     text = blocks(random_rows) + as_text(closing_lines(random_rows))
     assert all(char.isprintable() or char == "\n" for char in text)

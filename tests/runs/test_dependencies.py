@@ -25,10 +25,10 @@ def test_duplicates_are_dropped() -> None:
     assert [item.id for item in sort_by_dependencies([*selected, *selected], selected)] == ["a", "b"]
 
 
-def acyclic_stacks(dice):
-    names = dice.sample("abcdefgh", dice.randint(0, 8))
-    chosen = [stack(name, *dice.sample(names[:index], dice.randint(0, index))) for index, name in enumerate(names)]
-    return dice.sample(chosen, len(chosen))
+def acyclic_stacks(rng):
+    names = rng.sample("abcdefgh", rng.randint(0, 8))
+    chosen = [stack(name, *rng.sample(names[:index], rng.randint(0, index))) for index, name in enumerate(names)]
+    return rng.sample(chosen, len(chosen))
 
 
 @for_all(acyclic_stacks)

@@ -55,7 +55,7 @@ def test_approved_row_is_deployed(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)}, deploys={"web": Deployed(done, notes=("so be it",))})
     row = deploy(world, adapter, approve_hash(HASH))
     assert (row.outcome, row.done, row.notes, row.hash) == ("deployed", done, ("so be it",), HASH)
-    assert adapter.asked[-1] == "deploy web"
+    assert adapter.calls[-1] == "deploy web"
 
 
 def test_other_hash_ends_as_moved_and_deploys_nothing(world: World) -> None:
@@ -64,7 +64,7 @@ def test_other_hash_ends_as_moved_and_deploys_nothing(world: World) -> None:
     assert row.outcome == "moved"
     assert HASH in row.notes[-1]
     assert str(row.hash) in row.notes[-1]
-    assert "deploy web" not in adapter.asked
+    assert "deploy web" not in adapter.calls
 
 
 def test_drift_hash_without_repair_drift_moves_and_suggests_the_flag(world: World) -> None:
@@ -114,14 +114,14 @@ def test_a_failed_drift_check_fails_the_deploy(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)}, drifts={"web": CONFLICT})
     row = deploy(world, adapter, fail_if_asked, repair_drift=True)
     assert (row.outcome, row.drift_reason) == ("failed", CONFLICT.reason)
-    assert "deploy web" not in adapter.asked
+    assert "deploy web" not in adapter.calls
 
 
 def test_in_sync_stack_needs_no_approval_and_is_not_deployed(world: World) -> None:
     adapter = FakeAdapter()
     row = deploy(world, adapter, fail_if_asked)
     assert row.outcome == "in-sync"
-    assert "deploy web" not in adapter.asked
+    assert "deploy web" not in adapter.calls
 
 
 def test_in_sync_with_upkeep_is_deployed(world: World) -> None:
@@ -133,14 +133,14 @@ def test_in_sync_with_upkeep_is_deployed(world: World) -> None:
 def test_in_sync_with_upkeep_and_another_hash_has_moved(world: World) -> None:
     adapter = FakeAdapter(upkeep=frozenset({"web"}))
     assert deploy(world, adapter, approve_hash(HASH)).outcome == "moved"
-    assert "deploy web" not in adapter.asked
+    assert "deploy web" not in adapter.calls
 
 
 def test_declined_deploys_nothing(world: World) -> None:
     adapter = FakeAdapter(previews={"web": (UPDATE,)})
     row = deploy(world, adapter, lambda _row: Declined("Nobody wanted it."))
     assert (row.outcome, row.notes) == ("refused", ("Nobody wanted it.",))
-    assert "deploy web" not in adapter.asked
+    assert "deploy web" not in adapter.calls
 
 
 def test_a_failed_preview_is_a_failed_deploy(world: World) -> None:
@@ -225,7 +225,7 @@ def test_an_interrupt_before_the_deploy_begins_refuses_it(world: World) -> None:
     row = deploy(world, adapter, interrupted)
     assert row.outcome == "refused"
     assert "interrupted" in row.notes[-1]
-    assert "deploy web" not in adapter.asked
+    assert "deploy web" not in adapter.calls
 
 
 def deploy_all(
@@ -241,13 +241,13 @@ def test_stacks_are_deployed_in_dependency_order(world: World) -> None:
     adapter = FakeAdapter(previews=changed)
     selected = (stack("app", "db"), stack("db", "net"), stack("net"))
     assert deploy_all(world, adapter, *selected) == ["net deployed", "db deployed", "app deployed"]
-    assert adapter.asked[:2] == ["version fake", "prepare net db app"]
+    assert adapter.calls[:2] == ["version fake", "prepare net db app"]
 
 
 def test_each_stack_is_previewed_after_the_previous_deploy(world: World) -> None:
     adapter = FakeAdapter(previews={"a": (UPDATE,), "b": (UPDATE,)})
     deploy_all(world, adapter, *stacks("a", "b"))
-    assert adapter.asked[2:] == ["preview a", "deploy a", "preview b", "deploy b"]
+    assert adapter.calls[2:] == ["preview a", "deploy a", "preview b", "deploy b"]
 
 
 def test_move_after_another_deploy_suggests_a_shared_object(world: World) -> None:
@@ -292,7 +292,7 @@ def test_undeployed_stack_blocks_its_dependents(
     ]
     assert "depends on db" in rows[2].notes[-1]
     assert rows[2].state == "pending"
-    assert "deploy api" not in adapter.asked
+    assert "deploy api" not in adapter.calls
 
 
 def test_in_sync_stack_blocks_nothing(world: World) -> None:
@@ -307,7 +307,7 @@ def test_remaining_stacks_are_refused_after_an_interrupt(world: World) -> None:
 
     adapter = FakeAdapter(previews={"a": (UPDATE,), "b": (UPDATE,)}, deploys={"a": interrupted})
     assert deploy_all(world, adapter, *stacks("a", "b")) == ["a failed", "b refused"]
-    assert adapter.asked[-1] == "deploy a"
+    assert adapter.calls[-1] == "deploy a"
 
 
 # An approval covers values too.
@@ -328,7 +328,7 @@ def test_a_value_that_changed_since_the_approval_deploys_nothing(world: World) -
     row = deploy(world, adapter, approve_hash(approved_hash))
     assert row.outcome == "moved"
     assert VALUES_HINT in row.notes[-1]
-    assert "deploy web" not in adapter.asked
+    assert "deploy web" not in adapter.calls
     assert deploy(world, sealing_adapter("two"), approve_hash(approved_hash)).outcome == "deployed"
 
 
@@ -389,14 +389,14 @@ def test_keyless_approval_does_not_match_an_adapter_without_seals(world: World) 
 def test_random_render_is_reported_as_the_reason_of_a_move(world: World) -> None:
     class RandomAdapter(FakeAdapter):
         def chance(self, workplace: Workplace, _plan: object) -> Failure:
-            self.asked.append(f"chance {workplace.stack.id}")
+            self.calls.append(f"chance {workplace.stack.id}")
             return CONFLICT
 
     adapter = RandomAdapter(previews={"web": (UPDATE,)})
     row = deploy(world, adapter, approve_hash("0" * 16))
     assert (row.outcome, row.reason) == ("moved", CONFLICT.reason)
     assert deploy(world, adapter, approve_as_shown).outcome == "deployed"
-    assert adapter.asked.count("chance web") == 1
+    assert adapter.calls.count("chance web") == 1
 
 
 @pytest.mark.parametrize(

@@ -34,7 +34,7 @@ def test_destroy_is_an_ordinary_row_without_a_drift_check(world: World) -> None:
     row, drift_row = preview_stack(job, OLD), preview_stack(job, OLD, drift=True)
     assert (row.state, row.destroys, drift_row.failed) == ("pending", True, False)
     assert row.hash == drift_row.hash is not None
-    assert adapter.asked[2:] == ["destroy old", "preview old"] * 2
+    assert adapter.calls[2:] == ["destroy old", "preview old"] * 2
 
 
 def test_adapter_that_cannot_destroy_is_not_asked_for_a_preview(world: World) -> None:

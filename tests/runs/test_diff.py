@@ -21,7 +21,7 @@ def test_outdated_tool_is_not_run(world: World) -> None:
     result = diff_stack(world.job(adapter, [WEB]), WEB)
     assert isinstance(result, Failure)
     assert result.reason.kind == "tool-too-old"
-    assert "diff web" not in adapter.asked
+    assert "diff web" not in adapter.calls
 
 
 def test_exception_becomes_an_internal_error_without_its_message(world: World) -> None:
@@ -37,4 +37,4 @@ def test_interrupt_prevents_the_diff(world: World) -> None:
     result = diff_stack(world.job(adapter, [WEB]), WEB)
     assert isinstance(result, Failure)
     assert "interrupted" in result.reason.what
-    assert "diff web" not in adapter.asked
+    assert "diff web" not in adapter.calls

@@ -15,9 +15,9 @@ def test_each_tool_is_checked_once_and_its_stacks_prepared_together(world: World
     first_adapter, second_adapter = FakeAdapter("one"), FakeAdapter("two")
     selected = [stack("a", tool="one"), stack("b", tool="two"), stack("c", tool="one")]
     list(preview_stacks(world.job([first_adapter, second_adapter], selected, concurrency=3), selected))
-    assert first_adapter.asked[:2] == ["version one", "prepare a c"]
-    assert second_adapter.asked[:2] == ["version two", "prepare b"]
-    assert sum("version" in step for step in first_adapter.asked + second_adapter.asked) == 2
+    assert first_adapter.calls[:2] == ["version one", "prepare a c"]
+    assert second_adapter.calls[:2] == ["version two", "prepare b"]
+    assert sum("version" in step for step in first_adapter.calls + second_adapter.calls) == 2
 
 
 @pytest.mark.parametrize("in_preview", [False, True])
@@ -26,14 +26,14 @@ def test_the_job_checks_the_version_unless_the_preview_does(world: World, in_pre
     adapter.checks_version_in_preview = in_preview
     selected = [stack("a", tool="one")]
     preview_stack(world.job([adapter], selected), selected[0])
-    assert ("version one" in adapter.asked) is not in_preview
+    assert ("version one" in adapter.calls) is not in_preview
 
 
 def test_tool_of_unselected_stacks_is_not_checked(world: World) -> None:
     first_adapter, second_adapter = FakeAdapter("one"), FakeAdapter("two")
     selected = [stack("a", tool="one"), stack("b", tool="two")]
     preview_stack(world.job([first_adapter, second_adapter], selected), selected[0])
-    assert second_adapter.asked == []
+    assert second_adapter.calls == []
 
 
 def test_outdated_tool_fails_only_its_own_stacks(world: World) -> None:
@@ -41,7 +41,7 @@ def test_outdated_tool_fails_only_its_own_stacks(world: World) -> None:
     selected = [stack("a", tool="one"), stack("b", tool="two"), stack("c", tool="one")]
     rows = list(preview_stacks(world.job([first_adapter, second_adapter], selected), selected))
     assert [row.reason for row in rows] == [TOO_OLD, None, TOO_OLD]
-    assert first_adapter.asked == ["version one"]
+    assert first_adapter.calls == ["version one"]
 
 
 def test_failed_preparation_fails_only_that_stack(world: World) -> None:
@@ -49,7 +49,7 @@ def test_failed_preparation_fails_only_that_stack(world: World) -> None:
     adapter = FakeAdapter(unprepared={"b": failure})
     job = world.job(adapter, stacks("a", "b"))
     assert [row.reason for row in preview_stacks(job, job.stacks)] == [None, failure.reason]
-    assert "preview b" not in adapter.asked
+    assert "preview b" not in adapter.calls
 
 
 def test_exception_in_version_check_fails_the_tools_stacks_without_its_message(world: World) -> None:
@@ -67,7 +67,7 @@ def test_later_stacks_of_a_job_are_prepared_without_a_second_version_check(world
     preview_stack(job, job.stacks[0])
     preview_stack(job, job.stacks[1])
     preview_stack(job, job.stacks[1])
-    assert [step for step in adapter.asked if "preview" not in step] == ["version fake", "prepare a", "prepare b"]
+    assert [step for step in adapter.calls if "preview" not in step] == ["version fake", "prepare a", "prepare b"]
 
 
 def test_a_tool_without_an_adapter_is_missing(world: World) -> None:
@@ -82,7 +82,7 @@ def test_stack_whose_set_up_fails_never_reaches_its_tool(world: World) -> None:
     adapter = FakeAdapter()
     job = world.job(adapter, stacks("a", "b"), set_up=lambda stack: set_up_failure if stack.id == "a" else None)
     assert [row.reason for row in preview_stacks(job, job.stacks)] == [set_up_failure.reason, None]
-    assert adapter.asked == ["version fake", "prepare b", "preview b"]
+    assert adapter.calls == ["version fake", "prepare b", "preview b"]
 
 
 def test_host_provides_the_reason_for_an_exception(world: World) -> None:

@@ -59,7 +59,7 @@ def test_stacks_that_may_share_a_store_take_turns(world: World, stores) -> None:
     previews = dict.fromkeys("ab", make_exclusive(lambda _place: [UPDATE]))
     adapter = CapableAdapter(previews=previews, stores=stores)
     assert set(deploy(world, adapter, stacks("a", "b")).values()) == {"deployed"}
-    assert [step.split()[0] for step in adapter.asked[2:]] == ["preview", "deploy"] * 2
+    assert [step.split()[0] for step in adapter.calls[2:]] == ["preview", "deploy"] * 2
 
 
 def test_stack_is_previewed_again_after_another_deployed_its_object(world: World) -> None:
@@ -74,7 +74,7 @@ def test_stack_is_previewed_again_after_another_deployed_its_object(world: World
 
     adapter = CapableAdapter(previews=dict.fromkeys("ab", preview))
     assert set(deploy(world, adapter, stacks("a", "b")).values()) == {"deployed"}
-    assert [step.split()[0] for step in adapter.asked[2:]] == ["preview", "preview", "deploy", "preview", "deploy"]
+    assert [step.split()[0] for step in adapter.calls[2:]] == ["preview", "preview", "deploy", "preview", "deploy"]
     assert all(plan.left for plan in adapter.plans)
 
 

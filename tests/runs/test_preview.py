@@ -10,14 +10,14 @@ from sluiceway.model.results import CannotCheck, DriftFound, Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.preview import preview_stack, preview_stacks
-from tests.fakes import CANARY, CONFLICT, CREATE, DELETE, DRIFT, UPDATE, FakeAdapter, World, stack, stacks, ticking
+from tests.fakes import CANARY, CONFLICT, CREATE, DELETE, DRIFT, UPDATE, FakeAdapter, World, fake_clock, stack, stacks
 
 WEB = stack("web")
 
 
 def test_pending_row(world: World) -> None:
     adapter = FakeAdapter(previews={"web": Preview(Diff("web", (CREATE, DELETE)), notes=("a note",))})
-    row = preview_stack(world.job(adapter, [WEB], now=ticking(10, 12.5)), WEB)
+    row = preview_stack(world.job(adapter, [WEB], now=fake_clock(10, 12.5)), WEB)
     assert row == Row(
         "web",
         "fake",
@@ -45,7 +45,7 @@ def test_failed_preview_is_not_checked_for_drift(world: World) -> None:
     adapter = FakeAdapter(previews={"web": CONFLICT})
     row = preview_stack(world.job(adapter, [WEB]), WEB, drift=True)
     assert (row.drift, row.drift_checked, row.drift_reason) == ((), False, None)
-    assert "drift web" not in adapter.asked
+    assert "drift web" not in adapter.calls
 
 
 @pytest.mark.parametrize(
@@ -122,7 +122,7 @@ def test_workplace_has_the_jobs_settings(world: World) -> None:
     (workplace,) = adapter.places
     assert (workplace.root, workplace.repository, workplace.neighbours) == (world.root, "acme/shop", (other,))
     workplace.conceal(["x"])
-    assert world.concealed == ["x"]
+    assert world.masked == ["x"]
 
 
 def test_previews_are_observed_as_the_adapter_returned_them(world: World) -> None:
@@ -151,7 +151,7 @@ def test_stacks_run_once_each_in_id_order(world: World) -> None:
     rows = list(preview_stacks(job, [*job.stacks, *job.stacks]))
     expected = ["a", "b", "\U0001f600", "\uff5e"]
     assert [row.stack for row in rows] == expected
-    assert [step for step in adapter.asked if step.startswith("preview")] == [f"preview {name}" for name in expected]
+    assert [step for step in adapter.calls if step.startswith("preview")] == [f"preview {name}" for name in expected]
 
 
 def test_a_slow_stack_does_not_reorder_the_report(world: World) -> None:
@@ -219,7 +219,7 @@ def test_no_stack_starts_after_an_interrupt(world: World, concurrency: int) -> N
     assert [row.state for row in rows] == ["preview-failed"] * 3
     assert rows[2].reason is not None
     assert "interrupted" in rows[2].reason.what
-    assert "preview c" not in adapter.asked
+    assert "preview c" not in adapter.calls
 
 
 def test_closing_early_starts_no_further_stack(world: World) -> None:
@@ -228,7 +228,7 @@ def test_closing_early_starts_no_further_stack(world: World) -> None:
     rows = preview_stacks(world.job(adapter, stacks(*names)), stacks(*names))
     next(rows)
     rows.close()  # type: ignore[attr-defined]
-    assert adapter.asked == ["version fake", "prepare " + " ".join(names), "preview s0"]
+    assert adapter.calls == ["version fake", "prepare " + " ".join(names), "preview s0"]
 
 
 def test_no_stacks_no_rows(world: World) -> None:

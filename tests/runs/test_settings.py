@@ -46,7 +46,7 @@ def test_every_step_gets_the_values_and_secrets_are_masked_first(world: World) -
     masked_at_preview = []
 
     def preview(_workplace: Workplace):
-        masked_at_preview.extend(world.concealed)
+        masked_at_preview.extend(world.masked)
         return [UPDATE]
 
     app = stack("app", "infra", settings=settings)
@@ -130,7 +130,7 @@ def test_unreadable_source_has_a_reason_of_its_own(world: World, may_read: bool)
     adapter = CapableAdapter(outputs={"infra": CONFLICT})
     row = preview_stack(world.job(adapter, [APP, INFRA], may_read_outputs=lambda _stack: may_read), APP)
     assert (row.reason.id, row.reason.names["stack"]) == (SOURCE_UNREADABLE, "infra")
-    assert ("outputs infra" in adapter.asked) is may_read
+    assert ("outputs infra" in adapter.calls) is may_read
 
 
 def test_only_readers_wait_for_a_source_and_it_is_read_once(world: World) -> None:
@@ -143,7 +143,7 @@ def test_only_readers_wait_for_a_source_and_it_is_read_once(world: World) -> Non
     stacks = [APP, replace(APP, id="app2"), INFRA, stack("other")]
     rows = list(preview_stacks(world.job(adapter, stacks, concurrency=2), stacks))
     assert [(row.stack, row.state) for row in rows] == [(item.id, "in-sync") for item in stacks]
-    assert adapter.asked.count("outputs infra") == 1
+    assert adapter.calls.count("outputs infra") == 1
 
 
 @pytest.mark.parametrize(("approves_fresh_row", "outcome"), [(True, "deployed"), (False, "moved")])
@@ -188,4 +188,4 @@ def test_waiting_stack_is_neither_deployed_nor_diffed(world: World) -> None:
     job = world.job(adapter, [APP, INFRA])
     assert deploy_stack(job, APP, approve=lambda _row: Approved("0" * 16)).outcome == "refused"
     assert isinstance(diff_stack(job, APP), Failure)
-    assert [step for step in adapter.asked if step in ("preview app", "deploy app", "diff app")] == []
+    assert [step for step in adapter.calls if step in ("preview app", "deploy app", "diff app")] == []

@@ -157,7 +157,7 @@ LARGE = {
 
 @pytest.mark.parametrize("size", [100_000, pytest.param(1_000_000, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("make_case", LARGE.values(), ids=LARGE)
-def test_a_large_value_is_cut_with_a_word_in_linear_time(make_case, size: int) -> None:
+def test_large_value_is_truncated_with_a_notice_in_linear_time(make_case, size: int) -> None:
     before, after, word = make_case(size)
     start = time.process_time()
     text = "\n".join(show(before, after))

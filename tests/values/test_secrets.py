@@ -9,7 +9,7 @@ from sluiceway.job_log.masking import HiddenValue, Masker, MaybeSecret
 from sluiceway.model.paths import ItemName
 from sluiceway.model.sides import MISSING, UNKNOWN, FieldSides, Sensitive, Unordered
 from sluiceway.values.names import is_secret_name
-from tests.strategies import builds, for_all, one_of, sampled_from, some, text_of
+from tests.strategies import builds, for_all, one_of, sampled_from, text_of, tuples_of
 from tests.values.rows import create, object_lines, render_all, show, update, with_values
 
 SECRET = "Zq7-hunter"  # noqa: S105 - a canary
@@ -86,7 +86,7 @@ GUESSED = [
 
 
 @pytest.mark.parametrize("value", GUESSED, ids=range(len(GUESSED)))
-def test_what_looks_like_a_secret_is_hidden_on_both_sides(value) -> None:
+def test_likely_secret_is_hidden_on_both_sides(value) -> None:
     changes = (
         create({"x": value}),
         update(FieldSides(("x",), value, "plain")),
@@ -96,7 +96,7 @@ def test_what_looks_like_a_secret_is_hidden_on_both_sides(value) -> None:
         assert "hunter" not in repr(with_values(change))
 
 
-def test_what_looks_like_a_secret_is_hidden_in_base64() -> None:
+def test_likely_secret_is_hidden_in_base64() -> None:
     assert show(MISSING, {"auth": encode(f"user:{SECRET}")}) == ["+ x: {auth: (secret)}"]
     assert show(MISSING, encode(PEM)) == ["+ x: (secret)"]
     assert show(MISSING, encode(f"#!/bin/sh\nPASSWORD={SECRET}\n")) == ["+ x: (secret)"]
@@ -119,7 +119,7 @@ def test_what_looks_like_a_secret_is_hidden_in_base64() -> None:
         "an ordinary value",
     ],
 )
-def test_what_is_no_secret_is_shown(value) -> None:
+def test_ordinary_value_is_shown(value) -> None:
     lines = show(MISSING, value, known=[MaybeSecret("an ordinary value"), "false"])
     assert "(secret)" not in "".join(lines)
 
@@ -248,7 +248,7 @@ SOURCES = one_of("known", "side", "input")
 OTHER_SIDES = one_of(MISSING, None, "plain", "first\nlast\n", '{"a": []}', "a: {b: 1}\n", [], {"key": "v"})
 
 
-@for_all(SECRETS, SOURCES, SPELLINGS, some(WRAPPERS, 3), OTHER_SIDES, examples=100, plain_examples=10)
+@for_all(SECRETS, SOURCES, SPELLINGS, tuples_of(WRAPPERS, 3), OTHER_SIDES, examples=100, plain_examples=10)
 def test_no_secret_survives(secret, source, spell, wrappers, other) -> None:
     value = spell(secret)
     for wrap in wrappers:

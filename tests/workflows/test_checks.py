@@ -12,7 +12,7 @@ from sluiceway.commands.init.workflow_text import ACTION, workflow_text
 from sluiceway.workflows import check_workflows
 from sluiceway.workflows.permissions import REQUIRED_PERMISSIONS
 from tests.github_actions.workflow import read_workflow
-from tests.strategies import dice_itself, for_all
+from tests.strategies import for_all, random_generator
 
 ROOT = Path(__file__).parents[2]
 SHIPPED = workflow_text("acme/sluiceway@v1")
@@ -424,16 +424,16 @@ def test_pathological_workflows_are_checked_quickly(tmp_path: Path) -> None:
         assert process_time() - start < 10
 
 
-@for_all(dice_itself)
-def test_mutated_workflows_never_raise(dice) -> None:
+@for_all(random_generator)
+def test_mutated_workflows_never_raise(rng) -> None:
     """Lines of a shipped workflow are left out, doubled, moved, indented otherwise, or filled with something else."""
-    lines = dice.choice([SHIPPED, MANY]).splitlines()
-    for _ in range(dice.randint(1, 6)):
-        at = dice.randint(0, len(lines) - 1)
+    lines = rng.choice([SHIPPED, MANY]).splitlines()
+    for _ in range(rng.randint(1, 6)):
+        at = rng.randint(0, len(lines) - 1)
         key, colon, _value = lines[at].partition(":")
-        odd_value = dice.choice(["", " 7", " [a, 1, null]", " {a: {b: c}}", " &a x", " *a", " |", " ''", " [[]]", " ~"])
-        other = lines[dice.randint(0, len(lines) - 1)]
-        change = dice.choice([[], [lines[at]] * 2, [other], [f"  {lines[at]}"], [f"{key}{colon}{odd_value}"]])
+        odd_value = rng.choice(["", " 7", " [a, 1, null]", " {a: {b: c}}", " &a x", " *a", " |", " ''", " [[]]", " ~"])
+        other = lines[rng.randint(0, len(lines) - 1)]
+        change = rng.choice([[], [lines[at]] * 2, [other], [f"  {lines[at]}"], [f"{key}{colon}{odd_value}"]])
         lines[at : at + 1] = change
         lines = lines or [""]
     with TemporaryDirectory() as top:

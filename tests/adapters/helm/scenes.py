@@ -1,4 +1,4 @@
-"""A stack whose helm prints what a test says, for a preview and for a drift check."""
+"""A stack with a scripted helm, for a preview and for a drift check."""
 
 import json
 from collections.abc import Iterable
@@ -20,19 +20,19 @@ from sluiceway.model.changes import Change, Diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import LOOKUP, Answering, printed, world
+from tests.adapters.helm.builders import Tree, config, diff_entry, history, manifest, release_output, structured
 from tests.adapters.helm.diff_plugin.test_text import of_trees
-from tests.adapters.helm.made import Tree, config, history, manifest, said, stored, structured
+from tests.adapters.helm.scripted_runner import LOOKUP, ScriptedRunner, helm_stack, printed
 
 CANARY = "c4n4ry-v4lue"
 
 CHART = "web ./web --namespace=shop"
 ARGV = f"helm diff upgrade {CHART} --install --reset-values --dry-run=server"
 DIFF, RENDER, RELEASE = "helm diff upgrade", "helm template", "helm get all"
-AGAIN, HISTORY, VERSION = f"helm template {CHART} --is-upgrade", "helm history", "helm version"
+RENDER_UPGRADE, HISTORY, VERSION = f"helm template {CHART} --is-upgrade", "helm history", "helm version"
 VALIDATED = f"helm template {CHART} --validate"
-WHICH = "helm version --short"
-PLAIN, LIVE, WHOLE = (
+SHORT_VERSION = "helm version --short"
+STORED_DIFF, LIVE_DIFF, LIVE_TEXT_DIFF = (
     f"{ARGV} --output=structured",
     f"{ARGV} --three-way-merge --no-hooks --output=structured",
     f"{ARGV} --three-way-merge --no-hooks --output=diff",
@@ -41,19 +41,21 @@ PLAIN, LIVE, WHOLE = (
 OLD, NEW = config("a", k="one"), config("a", k="two")
 
 
-def cluster(*there: Tree, gone: Iterable[Tree] = ()) -> Outcome:
+def cluster(*existing: Tree, gone: Iterable[Tree] = ()) -> Outcome:
     """Return what the chart that reads live objects prints."""
 
     def line(tree: Tree, *, found: bool) -> str:
         (item,) = manifests.parse_manifests(manifest(tree), "shop")
         return f"    {json.dumps({'name': lookup_arguments(item.ref), 'object': item.tree if found else {}})}\n"
 
-    return printed("".join([*(line(it, found=True) for it in there), *(line(it, found=False) for it in gone)]))
+    return printed(
+        "".join([*(line(tree, found=True) for tree in existing), *(line(tree, found=False) for tree in gone)])
+    )
 
 
 @dataclass
 class PreviewScene:
-    """A stack whose helm prints what a test says. ``events`` are waits and what was concealed, in order."""
+    """A stack with a scripted helm. ``events`` are waits and masked values, in order."""
 
     root: Path
     diff: Outcome = field(default_factory=printed)
@@ -62,7 +64,7 @@ class PreviewScene:
     again: Outcome | None = None
     validated: Outcome | None = None
     shown: Outcome = field(default_factory=printed)
-    release: Outcome | list[Outcome] = field(default_factory=lambda: printed(stored(OLD)))
+    release: Outcome | list[Outcome] = field(default_factory=lambda: printed(release_output(OLD)))
     history: Outcome = field(default_factory=lambda: printed(history((1, "deployed"))))
     version: Outcome = field(default_factory=lambda: printed("v4.3.0"))
     which: Outcome = field(default_factory=lambda: printed("v4.3.0+g0123456"))
@@ -73,40 +75,40 @@ class PreviewScene:
     values: str = ""
     directories: tuple[str, ...] = ()
     events: list[str] = field(default_factory=list)
-    runner: Answering = field(default_factory=lambda: Answering({}))
+    runner: ScriptedRunner = field(default_factory=lambda: ScriptedRunner({}))
 
     def run(self, *, keep: bool = False, **options: Any) -> Preview | Failure:
         answers: dict[str, Outcome | list[Outcome]] = {
             DIFF: self.diff,
             RENDER: self.render,
             "helm show chart": self.shown,
-            AGAIN: self.again or self.render,
+            RENDER_UPGRADE: self.again or self.render,
             VALIDATED: self.validated or self.render,
             RELEASE: self.release,
             HISTORY: self.history,
             VERSION: self.version,
-            WHICH: self.which,
+            SHORT_VERSION: self.which,
             LOOKUP: self.live,
             "helm get metadata": printed('{"name": "web"}'),
             "helm show crds": self.crds,
         }
-        there = world(self.root, answers, **options)
+        setup = helm_stack(self.root, answers, **options)
         (self.root / "stack" / "web" / "values.yaml").write_text(self.values)
         for name in self.directories:
             (self.root / "stack" / "web" / name).mkdir()
-        self.runner = there.runner
+        self.runner = setup.runner
         self.events = self.runner.waited
 
         def conceal(values: Iterable[str]) -> None:
             self.events.extend(f"conceal {value}" for value in values)
 
-        workplace = replace(there.workplace, conceal=conceal, shows=lambda _path: self.shows)
+        workplace = replace(setup.workplace, conceal=conceal, shows=lambda _path: self.shows)
         return returns_failure(previews.preview_stack)(workplace, keep=keep)
 
     def row(self, **options: Any) -> Preview:
-        found = self.run(**options)
-        assert isinstance(found, Preview), found
-        return found
+        result = self.run(**options)
+        assert isinstance(result, Preview), result
+        return result
 
     def changes(self) -> list[str]:
         return [
@@ -115,24 +117,24 @@ class PreviewScene:
         ]
 
     def refusal(self) -> Reason:
-        found = self.run()
-        assert isinstance(found, Failure), found
-        assert CANARY not in f"{found!r}{found.reason.text}"
-        return found.reason
+        result = self.run()
+        assert isinstance(result, Failure), result
+        assert CANARY not in f"{result!r}{result.reason.text}"
+        return result.reason
 
     @property
     def started(self) -> list[str]:
         """The commands in the order in which they were started, by their first words; not the lookup."""
         return [
             " ".join(command.argv[1:3])
-            for command, line in zip(self.runner.asked, self.runner.lines, strict=True)
+            for command, line in zip(self.runner.calls, self.runner.lines, strict=True)
             if not line.startswith(LOOKUP)
         ]
 
 
 @dataclass
 class DriftScene:
-    """A stack whose helm prints what a test says. Objects of the diffs are put in the release's namespace."""
+    """A stack with a scripted helm. Objects of the diffs are put in the release's namespace."""
 
     root: Path
     plain: list[Tree] = field(default_factory=list)
@@ -144,16 +146,16 @@ class DriftScene:
     code: list[Change] = field(default_factory=list)
     ends: dict[str, Outcome] = field(default_factory=dict)
     events: list[str] = field(default_factory=list)
-    runner: Answering = field(default_factory=lambda: Answering({}))
+    runner: ScriptedRunner = field(default_factory=lambda: ScriptedRunner({}))
 
     def check(self) -> DriftFound | Failure:
         answers = {
-            PLAIN: printed(structured(*self.plain)),
-            LIVE: printed(structured(*self.live)),
-            WHOLE: printed("".join(of_trees(*map(_placed, sides)) for sides in self.sides)),
+            STORED_DIFF: printed(structured(*self.plain)),
+            LIVE_DIFF: printed(structured(*self.live)),
+            LIVE_TEXT_DIFF: printed("".join(of_trees(*map(_placed, sides)) for sides in self.sides)),
         }
-        there = world(self.root, {**answers, **self.ends})
-        self.runner, self.events = there.runner, there.runner.waited
+        setup = helm_stack(self.root, {**answers, **self.ends})
+        self.runner, self.events = setup.runner, setup.runner.waited
 
         def conceal(values: Iterable[str]) -> None:
             self.events.extend(f"conceal {value}" for value in values)
@@ -165,12 +167,12 @@ class DriftScene:
             items, last, start, diffs=compare(items, items), apply_method=ApplyMethod(self.server_side)
         )
         preview = previews.HelmPreview(Diff("shop/web", tuple(self.code)), readings=readings, forecast=Forecast())
-        return returns_failure(drifts.check_drift)(replace(there.workplace, conceal=conceal), preview)
+        return returns_failure(drifts.check_drift)(replace(setup.workplace, conceal=conceal), preview)
 
     def found(self) -> DriftFound:
-        found = self.check()
-        assert isinstance(found, DriftFound), found
-        return found
+        result = self.check()
+        assert isinstance(result, DriftFound), result
+        return result
 
     def drift(self) -> list[Change]:
         return list(self.found().drift)
@@ -179,14 +181,14 @@ class DriftScene:
         return [" ".join([change.op, change.address, *change.changed_keys]) for change in self.found().drift]
 
     def refusal(self) -> Reason:
-        found = self.check()
-        assert isinstance(found, Failure), found
-        assert CANARY not in f"{found!r}{found.reason.text}"
-        return found.reason
+        result = self.check()
+        assert isinstance(result, Failure), result
+        assert CANARY not in f"{result!r}{result.reason.text}"
+        return result.reason
 
     def moves(self, before: Tree, after: Tree, *fields: str) -> None:
         """Let the three-way diff show this in both of its forms."""
-        self.live.append(said("MODIFY", after, *fields))
+        self.live.append(diff_entry("MODIFY", after, *fields))
         self.sides.append((before, after))
 
 

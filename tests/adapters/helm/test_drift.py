@@ -11,24 +11,24 @@ from sluiceway.model.changes import Change, Edit
 from sluiceway.model.reasons import Kind
 from sluiceway.model.results import DriftFound
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import exited, printed
-from tests.adapters.helm.made import (
+from tests.adapters.helm.builders import (
     Tree,
     config,
+    diff_entry,
     hook,
-    made,
-    said,
+    kube_object,
 )
 from tests.adapters.helm.scenes import (
     CANARY,
-    LIVE,
+    LIVE_DIFF,
+    LIVE_TEXT_DIFF,
     LOOKUP,
     OLD,
-    PLAIN,
-    WHOLE,
+    STORED_DIFF,
     DriftScene,
     cluster,
 )
+from tests.adapters.helm.scripted_runner import exited, printed
 
 GONE = [Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "delete")]
 
@@ -52,21 +52,30 @@ def scene(tmp_path: Path) -> DriftScene:
 
 def test_drift_check_runs_only_three_concurrent_diffs_and_a_lookup(scene: DriftScene) -> None:
     assert scene.found() == DriftFound()
-    assert scene.runner.lines[:3] == [f"{PLAIN} --no-color", f"{LIVE} --no-color", f"{WHOLE} --no-color"]
-    assert [event for event in scene.events if event.startswith("helm")] == [LOOKUP, PLAIN, LIVE, WHOLE]
-    assert [command.without for command in scene.runner.asked[:3]] == [PLUGIN_VARIABLES] * 3
-    assert not any(command.writes or command.shown for command in scene.runner.asked)
+    assert scene.runner.lines[:3] == [
+        f"{STORED_DIFF} --no-color",
+        f"{LIVE_DIFF} --no-color",
+        f"{LIVE_TEXT_DIFF} --no-color",
+    ]
+    assert [event for event in scene.events if event.startswith("helm")] == [
+        LOOKUP,
+        STORED_DIFF,
+        LIVE_DIFF,
+        LIVE_TEXT_DIFF,
+    ]
+    assert [command.without for command in scene.runner.calls[:3]] == [PLUGIN_VARIABLES] * 3
+    assert not any(command.writes or command.shown for command in scene.runner.calls)
 
 
 def test_live_secrets_are_masked_before_waiting_for_a_diff(scene: DriftScene) -> None:
-    scene.ends = {LOOKUP: cluster(made("Secret", stringData={"p": "of-the-secret"}))}
+    scene.ends = {LOOKUP: cluster(kube_object("Secret", stringData={"p": "of-the-secret"}))}
     scene.found()
-    assert scene.events.index("conceal of-the-secret") < scene.events.index(PLAIN)
+    assert scene.events.index("conceal of-the-secret") < scene.events.index(STORED_DIFF)
 
 
 @pytest.mark.parametrize("twice", [False, True])
 def test_unexplained_duplicate_warning_fails_the_check(scene: DriftScene, twice: bool) -> None:
-    scene.ends = {PLAIN: printed("[]", 'Error: Found duplicate key "shop, a, ConfigMap (v1)" in manifest\n')}
+    scene.ends = {STORED_DIFF: printed("[]", 'Error: Found duplicate key "shop, a, ConfigMap (v1)" in manifest\n')}
     if twice:
         scene.release = [OLD, hook(OLD)]
         assert scene.drift() == []
@@ -78,36 +87,38 @@ def test_unexplained_duplicate_warning_fails_the_check(scene: DriftScene, twice:
 
 
 def test_stored_object_that_the_diff_adds_is_reported_deleted(scene: DriftScene) -> None:
-    scene.live, scene.sides = [said("ADD", OLD)], [(None, OLD)]
+    scene.live, scene.sides = [diff_entry("ADD", OLD)], [(None, OLD)]
     assert scene.drift() == GONE
 
 
 def test_deleted_object_is_drift_even_if_the_code_changes_it(scene: DriftScene) -> None:
-    scene.plain, scene.code = [said("MODIFY", OLD, "data.k")], [updated("data.k")]
-    scene.live, scene.sides = [said("ADD", OLD)], [(None, OLD)]
+    scene.plain, scene.code = [diff_entry("MODIFY", OLD, "data.k")], [updated("data.k")]
+    scene.live, scene.sides = [diff_entry("ADD", OLD)], [(None, OLD)]
     assert scene.drift() == GONE
 
 
 def test_object_created_by_the_code_is_not_drift(scene: DriftScene) -> None:
     scene.release = []
-    scene.plain = scene.live = [said("ADD", OLD)]
+    scene.plain = scene.live = [diff_entry("ADD", OLD)]
     scene.sides, scene.code = [(None, OLD)], [updated(op="create")]
     assert scene.drift() == []
 
 
 def test_object_created_only_according_to_the_row_is_not_drift(scene: DriftScene) -> None:
-    scene.release, scene.live, scene.sides = [], [said("ADD", OLD)], [(None, OLD)]
+    scene.release, scene.live, scene.sides = [], [diff_entry("ADD", OLD)], [(None, OLD)]
     scene.code = [updated(op="create")]
     assert scene.drift() == []
 
 
 def test_field_that_the_server_derives_from_another_is_not_drift(scene: DriftScene) -> None:
     def agent(count: str, account: str) -> Tree:
-        tree = made("DaemonSet", api_version="apps/v1", spec={"serviceAccountName": account, "serviceAccount": account})
+        tree = kube_object(
+            "DaemonSet", api_version="apps/v1", spec={"serviceAccountName": account, "serviceAccount": account}
+        )
         tree["metadata"]["annotations"] = {"deprecated.daemonset.template.generation": count}
         return tree
 
-    scene.release = [made("DaemonSet", api_version="apps/v1", spec={"serviceAccountName": "code"})]
+    scene.release = [kube_object("DaemonSet", api_version="apps/v1", spec={"serviceAccountName": "code"})]
     scene.moves(agent("1", "hand"), agent("2", "code"), "spec.serviceAccountName")
     assert [it.changed_keys for it in scene.drift()] == [("spec.serviceAccountName",)]
 
@@ -119,12 +130,12 @@ def test_a_path_that_only_the_three_way_diff_changes_is_drift(scene: DriftScene)
 
 def test_path_only_in_the_plain_diff_is_not_drift(scene: DriftScene) -> None:
     """The code changes it to what someone set by hand already: a deploy has nothing to put back."""
-    scene.plain, scene.code = [said("MODIFY", OLD, "data.k")], [updated("data.k")]
+    scene.plain, scene.code = [diff_entry("MODIFY", OLD, "data.k")], [updated("data.k")]
     assert scene.drift() == []
 
 
 def test_path_in_both_diffs_is_not_drift(scene: DriftScene) -> None:
-    scene.plain, scene.code = [said("MODIFY", OLD, "data.k")], [updated("data.k")]
+    scene.plain, scene.code = [diff_entry("MODIFY", OLD, "data.k")], [updated("data.k")]
     scene.moves(config("a", k="hand", l="hand"), config("a", k="code", l="code"), "data.k", "data.l")
     assert scene.drift() == [with_line("data.l")]
 
@@ -136,23 +147,23 @@ def test_path_changed_only_according_to_the_row_is_not_drift(scene: DriftScene) 
 
 
 def test_object_removed_in_both_diffs_is_not_drift(scene: DriftScene) -> None:
-    scene.plain = scene.live = [said("REMOVE", OLD)]
+    scene.plain = scene.live = [diff_entry("REMOVE", OLD)]
     scene.sides, scene.code = [(OLD, None)], [updated(op="delete")]
     assert scene.drift() == []
 
 
 def test_object_removed_only_in_the_plain_diff_is_not_drift(scene: DriftScene) -> None:
     """It is a hook, or gone from the cluster already."""
-    scene.plain, scene.code = [said("REMOVE", OLD)], [updated(op="delete")]
+    scene.plain, scene.code = [diff_entry("REMOVE", OLD)], [updated(op="delete")]
     assert scene.drift() == []
 
 
-@pytest.mark.parametrize("plain", [[], [said("MODIFY", OLD, "data.k")], [said("ADD", OLD)]])
+@pytest.mark.parametrize("plain", [[], [diff_entry("MODIFY", OLD, "data.k")], [diff_entry("ADD", OLD)]])
 @pytest.mark.parametrize("code", [[], [updated("data.k")], [updated(op="delete")]])
 def test_object_removed_only_in_the_three_way_diff_fails_the_check(
     scene: DriftScene, plain: list[Tree], code: list[Change]
 ) -> None:
-    scene.plain, scene.live, scene.sides, scene.code = plain, [said("REMOVE", OLD)], [(OLD, None)], code
+    scene.plain, scene.live, scene.sides, scene.code = plain, [diff_entry("REMOVE", OLD)], [(OLD, None)], code
     reason = scene.refusal()
     assert reason.kind == "unreadable-output"
     assert reason.names == {
@@ -169,31 +180,31 @@ def test_empty_diffs_give_no_drift(scene: DriftScene) -> None:
 
 
 def test_change_only_in_the_text_format_is_drift(scene: DriftScene) -> None:
-    scene.sides = [(made(spec={"a": {}}), made(spec={"a": {}, "b": {}}))]
+    scene.sides = [(kube_object(spec={"a": {}}), kube_object(spec={"a": {}, "b": {}}))]
     assert scene.lines() == ["update ConfigMap/shop/a spec.b"]
 
 
 def test_change_only_in_the_structured_format_is_drift(scene: DriftScene) -> None:
-    scene.live = [said("MODIFY", OLD, "data.k")]
+    scene.live = [diff_entry("MODIFY", OLD, "data.k")]
     assert scene.lines() == ["update ConfigMap/shop/a data.k"]
 
 
 def test_printed_path_with_equal_sides_is_not_drift(scene: DriftScene) -> None:
-    scene.moves(made(spec={"a": 1, "b": 1}), made(spec={"a": 1, "b": 2}), "spec.a", "spec.b")
+    scene.moves(kube_object(spec={"a": 1, "b": 1}), kube_object(spec={"a": 1, "b": 2}), "spec.a", "spec.b")
     assert scene.lines() == ["update ConfigMap/shop/a spec.b"]
 
 
 def test_added_list_item_is_reported_as_one_path(scene: DriftScene) -> None:
-    before, after = made(spec={"l": [{"n": "a"}]}), made(spec={"l": [{"n": "a"}, {"n": "b", "v": 1}]})
+    before, after = kube_object(spec={"l": [{"n": "a"}]}), kube_object(spec={"l": [{"n": "a"}, {"n": "b", "v": 1}]})
     scene.moves(before, after, "spec.l.1")
     assert scene.lines() == ["update ConfigMap/shop/a spec.l[1]"]
 
 
 @pytest.mark.parametrize("seen", ["plain", "code"])
 def test_paths_below_an_item_added_by_the_code_are_not_drift(scene: DriftScene, seen: str) -> None:
-    scene.sides = [(made(spec={"l": []}), made(spec={"l": [{"n": "b", "v": [1]}], "x": 1}))]
+    scene.sides = [(kube_object(spec={"l": []}), kube_object(spec={"l": [{"n": "b", "v": [1]}], "x": 1}))]
     if seen == "plain":
-        scene.plain = [said("MODIFY", OLD, "spec.l.0")]
+        scene.plain = [diff_entry("MODIFY", OLD, "spec.l.0")]
     else:
         scene.code = [updated("spec.l[0]")]
     assert scene.lines() == ["update ConfigMap/shop/a spec.x"]
@@ -217,7 +228,7 @@ def test_removed_map_is_reported_by_keys_that_the_code_does_not_change(scene: Dr
 
 def test_an_uninstalled_release_has_no_drift(scene: DriftScene) -> None:
     scene.state = "uninstalled"
-    scene.live = [said("ADD", OLD)]
+    scene.live = [diff_entry("ADD", OLD)]
     assert scene.found() == DriftFound()
 
 
@@ -225,7 +236,7 @@ def test_an_uninstalled_release_has_no_drift(scene: DriftScene) -> None:
 def test_a_release_that_is_not_deployed_is_checked(scene: DriftScene, state: str) -> None:
     scene.state = state
     scene.code = [Change("Release/shop/web", "Release", "shop/web", "update", changed_keys=("status",))]
-    scene.live, scene.sides = [said("ADD", OLD)], [(None, OLD)]
+    scene.live, scene.sides = [diff_entry("ADD", OLD)], [(None, OLD)]
     assert scene.drift() == GONE
 
 
@@ -235,29 +246,29 @@ def test_a_release_that_is_not_deployed_is_checked(scene: DriftScene, state: str
 def test_a_hook_that_becomes_a_plain_object_is_not_gone(scene: DriftScene) -> None:
     """Tried: one that deletes itself is not in the cluster, and the three-way diff adds it."""
     scene.release = [hook(OLD)]
-    scene.plain, scene.code = [said("MODIFY", OLD, "metadata.annotations")], [updated("metadata.annotations")]
-    scene.live, scene.sides = [said("ADD", OLD)], [(None, OLD)]
+    scene.plain, scene.code = [diff_entry("MODIFY", OLD, "metadata.annotations")], [updated("metadata.annotations")]
+    scene.live, scene.sides = [diff_entry("ADD", OLD)], [(None, OLD)]
     assert scene.drift() == []
 
 
 @pytest.mark.parametrize("key", ['metadata.annotations["helm.sh/hook"]', "metadata.annotations"])
 def test_a_plain_object_that_becomes_a_hook_is_not_removed(scene: DriftScene, key: str) -> None:
     """Tried: ``--no-hooks`` takes it out of what the chart renders, so the three-way diff removes it."""
-    scene.plain, scene.code = [said("MODIFY", OLD, key)], [updated(key)]
-    scene.live, scene.sides = [said("REMOVE", OLD)], [(OLD, None)]
+    scene.plain, scene.code = [diff_entry("MODIFY", OLD, key)], [updated(key)]
+    scene.live, scene.sides = [diff_entry("REMOVE", OLD)], [(OLD, None)]
     assert scene.drift() == []
 
 
 def test_deleted_object_that_becomes_a_hook_does_not_fail_the_check(scene: DriftScene) -> None:
     field = {"path": "metadata.annotations", "field": "helm.sh/hook", "change": "add", "newValue": "x"}
-    scene.plain, scene.code = [said("MODIFY", OLD, changes=[field])], [updated(op="delete")]
-    scene.live, scene.sides = [said("REMOVE", OLD)], [(OLD, None)]
+    scene.plain, scene.code = [diff_entry("MODIFY", OLD, changes=[field])], [updated(op="delete")]
+    scene.live, scene.sides = [diff_entry("REMOVE", OLD)], [(OLD, None)]
     assert scene.drift() == []
 
 
 def test_a_plain_object_with_a_hook_of_its_name_is_checked(scene: DriftScene) -> None:
     scene.release = [OLD, hook(OLD)]
-    scene.live, scene.sides = [said("ADD", OLD)], [(None, OLD)]
+    scene.live, scene.sides = [diff_entry("ADD", OLD)], [(None, OLD)]
     assert scene.drift() == GONE
 
 
@@ -268,8 +279,8 @@ def test_a_plain_object_with_a_hook_of_its_name_is_checked(scene: DriftScene) ->
     ("tree", "live", "after"),
     [
         (config("a", k="1", n=None), config("a", k="1", n=""), config("a", k="1")),
-        (config("a", n=None), config("a", n=""), made()),
-        (made(annotations={"n": None}), made(annotations={"n": ""}), made(annotations={})),
+        (config("a", n=None), config("a", n=""), kube_object()),
+        (kube_object(annotations={"n": None}), kube_object(annotations={"n": ""}), kube_object(annotations={})),
     ],
 )
 def test_empty_string_that_the_server_made_of_a_null_is_not_drift(
@@ -288,14 +299,14 @@ def test_a_null_that_someone_filled_is_drift(scene: DriftScene) -> None:
 
 
 def masked(**data: str) -> Tree:
-    return made("Secret", data=data)
+    return kube_object("Secret", data=data)
 
 
 @pytest.mark.parametrize("key", ["data", "stringData"])
 def test_null_in_a_secret_is_not_drift(scene: DriftScene, key: str) -> None:
     nulls: dict[str, Any] = {key: {"n": None}}
-    scene.release = [made("Secret", **nulls)]
-    scene.moves(masked(n="REDACTED # (0 bytes)"), made("Secret"), "data")
+    scene.release = [kube_object("Secret", **nulls)]
+    scene.moves(masked(n="REDACTED # (0 bytes)"), kube_object("Secret"), "data")
     assert scene.drift() == []
 
 
@@ -303,7 +314,7 @@ def test_null_in_a_secret_is_not_drift(scene: DriftScene, key: str) -> None:
 
 
 def test_secret_path_ends_at_data(scene: DriftScene) -> None:
-    scene.release = [made("Secret", stringData={CANARY: CANARY})]
+    scene.release = [kube_object("Secret", stringData={CANARY: CANARY})]
     before, after = (masked(**{CANARY: f"{mark * 8} # (12 bytes)"}) for mark in "-+")
     scene.moves(before, after, f"data.{CANARY}")
     found = scene.found()
@@ -313,8 +324,8 @@ def test_secret_path_ends_at_data(scene: DriftScene) -> None:
 
 
 def test_a_secret_whose_data_the_code_changes_has_no_drift_in_it(scene: DriftScene) -> None:
-    scene.release = [made("Secret", stringData={"k": "v"})]
-    scene.plain, scene.code = [said("MODIFY", masked(), "data.k")], [updated("data", address="Secret/shop/a")]
+    scene.release = [kube_object("Secret", stringData={"k": "v"})]
+    scene.plain, scene.code = [diff_entry("MODIFY", masked(), "data.k")], [updated("data", address="Secret/shop/a")]
     scene.moves(masked(k="-------- # (1 bytes)"), masked(k="++++++++ # (2 bytes)"), "data.k")
     assert scene.drift() == []
 
@@ -323,10 +334,10 @@ def test_a_secret_whose_data_the_code_changes_has_no_drift_in_it(scene: DriftSce
 
 
 def widget(value: int = 1) -> Tree:
-    return made("Widget", "x", "example.com/v1", spec={"a": value})
+    return kube_object("Widget", "x", "example.com/v1", spec={"a": value})
 
 
-CRD = made(
+CRD = kube_object(
     "CustomResourceDefinition",
     "widgets.example.com",
     "apiextensions.k8s.io/v1",
@@ -335,12 +346,12 @@ CRD = made(
 
 
 def test_unchanged_release_has_no_notes(scene: DriftScene) -> None:
-    scene.release = [OLD, hook(widget()), made("Role", "r", "rbac.authorization.k8s.io/v1")]
+    scene.release = [OLD, hook(widget()), kube_object("Role", "r", "rbac.authorization.k8s.io/v1")]
     assert scene.found().notes == ()
 
 
 def test_a_custom_resource_that_is_gone_is_drift(scene: DriftScene) -> None:
-    scene.release, scene.live, scene.sides = [widget()], [said("ADD", widget())], [(None, widget())]
+    scene.release, scene.live, scene.sides = [widget()], [diff_entry("ADD", widget())], [(None, widget())]
     assert scene.lines() == ["delete Widget.example.com/shop/x"]
 
 
@@ -353,7 +364,7 @@ def test_code_change_of_cluster_scoped_custom_object_is_not_drift(scene: DriftSc
 
 
 def test_deleted_cluster_scoped_custom_object_has_no_namespace(scene: DriftScene) -> None:
-    scene.release, scene.live, scene.sides = [CRD, widget()], [said("ADD", widget())], [(None, widget())]
+    scene.release, scene.live, scene.sides = [CRD, widget()], [diff_entry("ADD", widget())], [(None, widget())]
     assert scene.lines() == ["delete Widget.example.com/x"]
 
 
@@ -362,7 +373,7 @@ def test_deleted_cluster_scoped_custom_object_has_no_namespace(scene: DriftScene
 
 def test_object_with_changed_api_version_is_skipped_with_a_note(scene: DriftScene) -> None:
     scene.code = [updated("apiVersion", "spec.b")]
-    scene.moves(made(spec={"a": 1}), made(spec={"a": 2}), "spec.a")
+    scene.moves(kube_object(spec={"a": 1}), kube_object(spec={"a": 2}), "spec.a")
     found = scene.found()
     assert found.drift == ()
     assert found.notes[0].startswith("objects whose apiVersion the code changes are not checked for drift")
@@ -370,7 +381,7 @@ def test_object_with_changed_api_version_is_skipped_with_a_note(scene: DriftScen
 
 
 def test_a_new_object_that_is_in_the_cluster_already_has_no_drift(scene: DriftScene) -> None:
-    scene.release, scene.plain, scene.code = [], [said("ADD", OLD)], [updated(op="create")]
+    scene.release, scene.plain, scene.code = [], [diff_entry("ADD", OLD)], [updated(op="create")]
     scene.moves(config("a", k="hand"), OLD, "data.k")
     found = scene.found()
     assert found.drift == ()
@@ -395,9 +406,9 @@ def test_drift_is_sorted_by_address(scene: DriftScene) -> None:
 
 
 DOING = {
-    PLAIN: "helm diff upgrade",
-    LIVE: "helm diff upgrade --three-way-merge",
-    WHOLE: "helm diff upgrade --three-way-merge --output=diff",
+    STORED_DIFF: "helm diff upgrade",
+    LIVE_DIFF: "helm diff upgrade --three-way-merge",
+    LIVE_TEXT_DIFF: "helm diff upgrade --three-way-merge --output=diff",
 }
 
 
@@ -430,12 +441,12 @@ def test_malformed_output_fails_the_check(scene: DriftScene, name: str, text: st
 
 
 def test_empty_structured_output_fails_the_check(scene: DriftScene) -> None:
-    scene.ends = {LIVE: printed()}
+    scene.ends = {LIVE_DIFF: printed()}
     assert scene.refusal().kind == "unreadable-output"
 
 
 def test_failure_of_the_first_awaited_command_is_reported(scene: DriftScene) -> None:
-    scene.ends = dict.fromkeys((WHOLE, LIVE), exited())
+    scene.ends = dict.fromkeys((LIVE_TEXT_DIFF, LIVE_DIFF), exited())
     assert scene.refusal().what == "helm diff upgrade --three-way-merge exited with code 1"
 
 
@@ -444,7 +455,7 @@ def test_failure_of_the_first_awaited_command_is_reported(scene: DriftScene) -> 
 
 def test_values_stay_out_of_the_result(scene: DriftScene) -> None:
     scene.release = [OLD, config("b", k=CANARY), widget()]
-    scene.plain = [said("MODIFY", config("b"), "data.k", note=CANARY)]
+    scene.plain = [diff_entry("MODIFY", config("b"), "data.k", note=CANARY)]
     scene.moves(config("a", k=CANARY, l=CANARY), config("a", k=f"{CANARY}2"), "data.k")
     found = scene.found()
     assert found.drift

@@ -27,18 +27,20 @@ from sluiceway.adapters.kubernetes import object_changes
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from tests.adapters.helm.answering import printed, returns_reason, world
-from tests.adapters.helm.made import Tree, config, made, manifest, stored
+from tests.adapters.helm.builders import Tree, config, kube_object, manifest, release_output
 from tests.adapters.helm.scenes import OLD, RELEASE, PreviewScene
+from tests.adapters.helm.scripted_runner import helm_stack, printed, returns_reason
 
 EARLY, ENDED, LATE = (f"2026-01-0{day}T00:00:00Z" for day in (1, 2, 3))
-SETTINGS, CLAIM = config("settings", k="v"), made("PersistentVolumeClaim", "data")
+SETTINGS, CLAIM = config("settings", k="v"), kube_object("PersistentVolumeClaim", "data")
 INSTANCE = "app.kubernetes.io/instance"
 NOT_OURS = "is not part of this release: ConfigMap/shop/settings"
 
 
 def job(image: str = "migrate:1", **spec: Any) -> Tree:
-    return made("Job", "migrate", "batch/v1", spec={"template": {"spec": {"containers": [{"image": image}]}}, **spec})
+    return kube_object(
+        "Job", "migrate", "batch/v1", spec={"template": {"spec": {"containers": [{"image": image}]}}, **spec}
+    )
 
 
 def about(tree: Tree, **metadata: Any) -> Tree:
@@ -73,11 +75,11 @@ def upgrade(*chart: Tree, before: list[Tree] | None = None, revision: int = 1) -
 
 def foreseen(root: Path, hooks: Hooks, *there: Tree, earlier: Tree = OLD) -> HookEffects | Reason:
     client = HelmClient.for_stack(
-        world(root, {RELEASE: printed(stored(earlier, state="failed", revision=2))}).workplace
+        helm_stack(root, {RELEASE: printed(release_output(earlier, state="failed", revision=2))}).workplace
     )
     objects = dict.fromkeys(hooks.list_needed_objects(client.target)) | {item.ref: item.object for item in read(*there)}
     if hooks.last:
-        objects[revision_ref(client.target, hooks.last.revision)] = LiveObject(left(made("Secret"), at=ENDED))
+        objects[revision_ref(client.target, hooks.last.revision)] = LiveObject(left(kube_object("Secret"), at=ENDED))
     return returns_reason(hooks.predict)(client, ClusterState(objects), ())
 
 
@@ -132,7 +134,7 @@ def test_hook_named_like_a_plain_object_gets_the_right_operation(
 
 
 def test_hook_annotation_counts_on_a_list_and_not_on_its_items() -> None:
-    of_list, of_item = read(hook(made("List", items=[SETTINGS])), made("List", items=[hook(CLAIM)]))
+    of_list, of_item = read(hook(kube_object("List", items=[SETTINGS])), kube_object("List", items=[hook(CLAIM)]))
     assert (of_list.is_hook, of_list.is_applied_on("upgrade"), of_item.is_hook) == (True, True, False)
 
 
@@ -191,7 +193,7 @@ def test_leftover_that_helm_would_fail_on_is_refused(tmp_path: Path, is_helm_3: 
 
 
 @pytest.mark.parametrize(
-    "tree", [hook(CLAIM, HOOK_FAILED), hook(made("CustomResourceDefinition", "a", "apiextensions.k8s.io/v1"))]
+    "tree", [hook(CLAIM, HOOK_FAILED), hook(kube_object("CustomResourceDefinition", "a", "apiextensions.k8s.io/v1"))]
 )
 def test_advice_never_deletes_an_object_with_data(tmp_path: Path, tree: Tree) -> None:
     said = words(foreseen(tmp_path, replace(upgrade(tree), is_helm_3=True), left(tree)))
@@ -202,7 +204,7 @@ def test_advice_never_deletes_an_object_with_data(tmp_path: Path, tree: Tree) ->
 def test_apply_method_for_adopted_hook_is_read_from_a_plain_object(
     tmp_path: Path, operation: str | None, is_refused: bool
 ) -> None:
-    plain, kept = made("Secret"), hook(SETTINGS, HOOK_FAILED)
+    plain, kept = kube_object("Secret"), hook(SETTINGS, HOOK_FAILED)
     existing = [marked(SETTINGS), *([left(plain, operation=operation)] if operation else [])]
     assert isinstance(foreseen(tmp_path, upgrade(plain, kept, before=[plain]), *existing), Reason) == is_refused
 
@@ -253,7 +255,7 @@ def test_hook_object_of_a_rolled_back_deploy_belongs_to_the_release(tmp_path: Pa
 def test_unreadable_hook_object_is_refused(tmp_path: Path) -> None:
     hooks, denied = upgrade(hook(SETTINGS)), Reason("tool-error", "may not get it")
     live = ClusterState(denied={hooks.rendered[0].ref: denied})
-    assert returns_reason(hooks.predict)(HelmClient.for_stack(world(tmp_path, {}).workplace), live, ()) is denied
+    assert returns_reason(hooks.predict)(HelmClient.for_stack(helm_stack(tmp_path, {}).workplace), live, ()) is denied
 
 
 # right before helm starts
@@ -265,7 +267,7 @@ def checked(root: Path, tree: Tree, there: Tree) -> HelmPlan | Failure:
     last = Release("deployed", 1, [item])
     plan = HelmPlan(ReleaseReadings([item], last, last), (object_changes.create_change(item.object),))
     now = ReleaseReadings(live=ClusterState({it.ref: it.object for it in read(there)}))
-    return returns_failure(check_cluster)(HelmClient.for_stack(world(root, {}).workplace), plan, now)
+    return returns_failure(check_cluster)(HelmClient.for_stack(helm_stack(root, {}).workplace), plan, now)
 
 
 @pytest.mark.parametrize(

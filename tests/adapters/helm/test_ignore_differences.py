@@ -12,7 +12,7 @@ from sluiceway.adapters.helm.manifests import ChartManifest, index_plain_objects
 from sluiceway.adapters.helm.post_renderer import IgnoredFields, PostRenderTask
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.model.reasons import Reason
-from tests.adapters.helm.answering import answered_by, returns_reason
+from tests.adapters.helm.scripted_runner import returns_reason, scripted_client
 
 RULES = IgnoreRules([{"kind": "ConfigMap", "name": "a", "paths": ["data.theirs"]}])
 FILE = "annotations: {postrenderer.helm.sh/postrender-filename: web/templates/a.yaml}"
@@ -68,7 +68,7 @@ def test_rollback_is_blocked_if_stored_revision_sets_an_ignored_field() -> None:
 
 
 def test_post_renderer_gets_and_requires_only_objects_with_ignored_fields(tmp_path: Path) -> None:
-    client, (ours, other) = answered_by({}, tmp_path), read(CODE + text("k: elsewhere", name="b"))
+    client, (ours, other) = scripted_client({}, tmp_path), read(CODE + text("k: elsewhere", name="b"))
     live = ClusterState({**LIVE.objects, other.ref: other.object})
     post = returns_reason(ignore_differences.set_up_post_renderer)(
         client, replace(FIELDS, live=live), [ours], is_helm_3=True

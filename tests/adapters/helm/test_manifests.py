@@ -7,7 +7,7 @@ import pytest
 
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.manifests import ChartManifest, UnreadableManifest
-from tests.adapters.helm.made import any_bytes, any_unicode
+from tests.adapters.helm.builders import any_bytes, any_unicode
 from tests.strategies import for_all, for_each, one_of, text_of
 
 CANARY = "CANARY-in-a-value"
@@ -156,7 +156,7 @@ def test_values_of_a_malformed_secret_are_found() -> None:
     }
 
 
-@for_all(one_of(any_bytes, lambda dice: any_unicode(dice).encode()))
+@for_all(one_of(any_bytes, lambda rng: any_unicode(rng).encode()))
 def test_data_and_string_data_decode_equally(value: bytes) -> None:
     encoded = manifests.decode_secret({"data": {"k": b64encode(value).decode()}})
     assert encoded == {"data": {"k": value}}

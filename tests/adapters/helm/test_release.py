@@ -7,10 +7,10 @@ from typing import Any
 from sluiceway.adapters.helm.release import History, Release, is_release_missing, parse_history, parse_release
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import exited, printed, returns_reason
-from tests.adapters.helm.made import MISSING, any_unicode, config, hook, made, stored
+from tests.adapters.helm.builders import RELEASE_NOT_FOUND, any_unicode, config, hook, kube_object, release_output
 from tests.adapters.helm.scenes import CANARY
-from tests.strategies import between, for_all, for_each, one_of, some
+from tests.adapters.helm.scripted_runner import exited, printed, returns_reason
+from tests.strategies import for_all, for_each, integers, one_of, tuples_of
 
 
 @for_each(sorted((Path(__file__).parent / "histories").iterdir()))
@@ -40,7 +40,7 @@ def test_history_decides_whether_upgrade_is_blocked(states: dict[int, str], bloc
     assert History(states).blocks_upgrade == blocks
 
 
-@for_all(one_of(None, between(-9, 9), any_unicode, some(between(0, 9), 1)))
+@for_all(one_of(None, integers(-9, 9), any_unicode, tuples_of(integers(0, 9), 1)))
 def test_unrecognised_state_becomes_unknown(state: Any) -> None:
     assert returns_reason(parse_history)(json.dumps([{"revision": 1, "status": state}]).encode()) == History(
         {1: "unknown"}
@@ -86,21 +86,21 @@ def refusal(text: str | bytes) -> Reason:
 
 @for_each(["", "level=WARN msg=x\n", "WARNING: Kubernetes configuration file is world-readable\n"])
 def test_release_not_found_error_is_recognised(before: str) -> None:
-    assert is_release_missing(exited(before + MISSING))
+    assert is_release_missing(exited(before + RELEASE_NOT_FOUND))
 
 
 @for_each(
     [
-        exited(MISSING, code=2),
-        exited(MISSING, code=0),
+        exited(RELEASE_NOT_FOUND, code=2),
+        exited(RELEASE_NOT_FOUND, code=0),
         exited("Error: release: not found: a"),
         exited("x Error: release: not found"),
         exited("Error: Kubernetes cluster unreachable: release: not found\n"),
         exited(""),
-        Outcome("timed-out", 1, b"", MISSING, limit=1),
-        Outcome("not-started", None, b"", MISSING),
-        Outcome("interrupted", 1, b"", MISSING),
-        Outcome("exited", 1, MISSING.encode()),
+        Outcome("timed-out", 1, b"", RELEASE_NOT_FOUND, limit=1),
+        Outcome("not-started", None, b"", RELEASE_NOT_FOUND),
+        Outcome("interrupted", 1, b"", RELEASE_NOT_FOUND),
+        Outcome("exited", 1, RELEASE_NOT_FOUND.encode()),
     ]
 )
 def test_other_outcomes_do_not_mean_a_missing_release(outcome: Outcome) -> None:
@@ -112,7 +112,7 @@ def test_other_outcomes_do_not_mean_a_missing_release(outcome: Outcome) -> None:
 
 @for_each(["deployed", "failed", "uninstalling", "unknown", "pending-rollback"])
 def test_state_revision_and_objects_are_parsed(state: str) -> None:
-    found = read(stored(config("a", k="v"), hook(config("b")), state=state, revision=12))
+    found = read(release_output(config("a", k="v"), hook(config("b")), state=state, revision=12))
     assert (found.state, found.revision) == (state, 12)
     assert [(item.address, item.is_hook) for item in found.manifests] == [
         ("ConfigMap/shop/a", False),
@@ -125,7 +125,7 @@ def test_release_without_objects_is_parsed() -> None:
 
 
 def test_windows_line_endings_are_accepted() -> None:
-    text = stored(config("a", k="v"), config("b"))
+    text = release_output(config("a", k="v"), config("b"))
     assert read(text.replace("---\n", "---\r\n").replace("}\n", "}\r\n")) == read(text)
 
 
@@ -146,7 +146,7 @@ def test_windows_line_endings_are_accepted() -> None:
         f"pending-{'x' * 40} 1\n",
         f"{CANARY}\ndeployed 1\n---\n",
         b"\xff\xfe\x00",
-        stored(made())[stored(made()).index("---") :],
+        release_output(kube_object())[release_output(kube_object()).index("---") :],
     ]
 )
 def test_output_without_status_and_revision_is_refused(text: str | bytes) -> None:
@@ -160,7 +160,7 @@ def test_unreadable_manifest_is_named_by_its_template(text: str) -> None:
 
 
 def test_values_stay_out_of_the_repr() -> None:
-    assert CANARY not in repr(read(stored(config("a", k=CANARY))))
+    assert CANARY not in repr(read(release_output(config("a", k=CANARY))))
 
 
 @for_all(any_unicode)

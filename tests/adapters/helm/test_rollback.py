@@ -4,9 +4,18 @@ from pathlib import Path
 
 import pytest
 
-from tests.adapters.helm.answering import exited, printed
-from tests.adapters.helm.made import MISSING, Tree, config, history, hook, made, manifest, stored
+from tests.adapters.helm.builders import (
+    RELEASE_NOT_FOUND,
+    Tree,
+    config,
+    history,
+    hook,
+    kube_object,
+    manifest,
+    release_output,
+)
 from tests.adapters.helm.scenes import OLD, PreviewScene, cluster
+from tests.adapters.helm.scripted_runner import exited, printed
 
 ADDED = config("added")
 FORGET = "`kubectl delete secret sh.helm.release.v1.web.v2 --namespace=shop`"
@@ -16,8 +25,8 @@ def left(root: Path, states: str, last: tuple[Tree, ...] = (OLD,), back: tuple[T
     revisions = list(enumerate(states.split(), 1))
     good = 1 if "deployed" in states else states.count("superseded")
     release = [
-        printed(stored(*last, state=revisions[-1][1], revision=len(revisions))),
-        printed(stored(*back, revision=good)),
+        printed(release_output(*last, state=revisions[-1][1], revision=len(revisions))),
+        printed(release_output(*back, revision=good)),
     ]
     return PreviewScene(root, release=release, history=printed(history(*revisions)))
 
@@ -78,7 +87,7 @@ def test_advice_avoids_completing_a_revision_with_outstanding_deletes(tmp_path: 
 
 def test_unreadable_next_revision_blocks_the_deploy(tmp_path: Path) -> None:
     scene = left(tmp_path, "superseded")
-    scene.live = cluster(made("Secret", "sh.helm.release.v1.web.v2"))
+    scene.live = cluster(kube_object("Secret", "sh.helm.release.v1.web.v2"))
     assert FORGET in scene.refusal().next_step
 
 
@@ -100,6 +109,6 @@ def test_note_warns_that_a_retried_install_skips_install_hooks(tmp_path: Path) -
 
 @pytest.mark.parametrize("makes", [True, False])
 def test_a_missing_namespace_is_a_note(tmp_path: Path, makes: bool) -> None:
-    live = cluster(gone=[OLD, config("kube-root-ca.crt"), made("Namespace", "shop")])
-    notes = PreviewScene(tmp_path, release=exited(MISSING), live=live).row(createNamespace=makes).notes
+    live = cluster(gone=[OLD, config("kube-root-ca.crt"), kube_object("Namespace", "shop")])
+    notes = PreviewScene(tmp_path, release=exited(RELEASE_NOT_FOUND), live=live).row(createNamespace=makes).notes
     assert ("the namespace shop does not exist" in "".join(notes)) != makes

@@ -6,15 +6,15 @@ from sluiceway.adapters.errors import returns_failure
 from sluiceway.adapters.helm.tool_diff import show_tool_diff
 from sluiceway.model.results import Failure, ToolDiff
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import World, exited, printed, world
+from tests.adapters.helm.scripted_runner import HelmStack, exited, helm_stack, printed
 from tests.adapters.helm.test_errors import TEXTS
 
 MANIFEST = "apiVersion: v1\nkind: Secret\nmetadata: {{name: token}}\nstringData: {{password: {}}}\n"
 NEW, OLD = "new-v4lue", "old-v4lue"
 
 
-def at(tmp_path: Path, diff: Outcome, **answers: Outcome) -> World:
-    return world(
+def at(tmp_path: Path, diff: Outcome, **answers: Outcome) -> HelmStack:
+    return helm_stack(
         tmp_path,
         {
             "helm template": printed(MANIFEST.format(NEW)),
@@ -29,21 +29,21 @@ def at(tmp_path: Path, diff: Outcome, **answers: Outcome) -> World:
 def test_the_plugins_own_diff_is_shown(tmp_path: Path, stdout: str, differs: bool) -> None:
     here = at(tmp_path, printed(stdout))
     assert returns_failure(show_tool_diff)(here.workplace) == ToolDiff(differs=differs)
-    *before, shown = here.runner.asked
+    *before, shown = here.runner.calls
     assert [command.argv[:3] for command in before] == [("helm", "template", "web"), ("helm", "get", "all")]
     assert " ".join(shown.argv) == (
         "helm diff upgrade web ./web --namespace=shop --install --reset-values --dry-run=server "
         "--output=diff --no-color"
     )
-    assert [command.shown for command in here.runner.asked] == [False, False, True]
+    assert [command.shown for command in here.runner.calls] == [False, False, True]
 
 
 def test_secrets_of_both_sides_are_masked_before_the_diff_is_shown(tmp_path: Path) -> None:
     here = at(tmp_path, exited("x"))
     (here.workplace.directory / "web" / "values.yaml").write_text("password: v4lue-of-the-chart\n")
     returns_failure(show_tool_diff)(here.workplace)
-    assert (here.concealed["v4lue-of-the-chart"], here.concealed[NEW], here.concealed[OLD]) == (0, 2, 2)
-    assert len(here.runner.asked) == 3
+    assert (here.masked["v4lue-of-the-chart"], here.masked[NEW], here.masked[OLD]) == (0, 2, 2)
+    assert len(here.runner.calls) == 3
 
 
 def test_helm_3_retries_with_validate_after_kube_version_error(tmp_path: Path) -> None:
@@ -51,14 +51,14 @@ def test_helm_3_retries_with_validate_after_kube_version_error(tmp_path: Path) -
     here = at(tmp_path, printed("all of it"), template=refused, version=printed("v3.18.0"))
     here.runner.answers |= {"helm template web ./web --namespace=shop --validate": printed(MANIFEST.format(NEW))}
     assert returns_failure(show_tool_diff)(here.workplace) == ToolDiff(differs=True)
-    assert NEW in here.concealed
+    assert NEW in here.masked
 
 
 @pytest.mark.parametrize("version", ["3.18.0", "4.3.0"])
 def test_missing_release_is_diffed_with_the_render_masked(tmp_path: Path, version: str) -> None:
     here = at(tmp_path, printed("all of it"), get_all=exited(TEXTS[f"not-found.get-{version}"]))
     assert returns_failure(show_tool_diff)(here.workplace) == ToolDiff(differs=True)
-    assert NEW in here.concealed
+    assert NEW in here.masked
 
 
 @pytest.mark.parametrize(
@@ -74,5 +74,5 @@ def test_failed_command_fails_the_diff(tmp_path: Path, command: str, text: str, 
     result = returns_failure(show_tool_diff)(here.workplace)
     assert isinstance(result, Failure)
     assert result.reason.text.startswith(words)
-    assert len(here.runner.asked) == (3 if command == "diff upgrade" else 2)
+    assert len(here.runner.calls) == (3 if command == "diff upgrade" else 2)
     assert here.runner.waited[:2] == ["helm get all", "helm template"]

@@ -6,8 +6,8 @@ from sluiceway.adapters.helm import versions
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import Answering, exited, printed
-from tests.adapters.helm.made import crossed
+from tests.adapters.helm.builders import combine_cases
+from tests.adapters.helm.scripted_runner import ScriptedRunner, exited, printed
 from tests.adapters.helm.test_errors import TEXTS
 from tests.strategies import for_each
 
@@ -20,7 +20,7 @@ INSTALL = {
 
 
 def check(helm: Outcome, plugin: Outcome) -> Reason | None:
-    runner = Answering({"helm version": helm, "helm diff version": plugin})
+    runner = ScriptedRunner({"helm version": helm, "helm diff version": plugin})
     try:
         versions.require_helm(runner, Path("/repo"))
         versions.require_plugin(make_workplace(runner))
@@ -29,7 +29,7 @@ def check(helm: Outcome, plugin: Outcome) -> Reason | None:
     return None
 
 
-def make_workplace(runner: Answering) -> Workplace:
+def make_workplace(runner: ScriptedRunner) -> Workplace:
     return Workplace(Stack("app", "app", "helm"), Path("/repo"), runner, Path("/private"))
 
 
@@ -42,15 +42,15 @@ def of_plugin(version: str) -> Reason | None:
 
 
 def test_plugin_version_is_checked_only_when_needed_and_once() -> None:
-    runner = Answering({"helm version": printed("v3.18.0"), "helm diff version": printed("3.15.11\n")})
+    runner = ScriptedRunner({"helm version": printed("v3.18.0"), "helm diff version": printed("3.15.11\n")})
     versions.require_helm(runner, Path("/repo"))
     assert runner.lines == ["helm version --template={{.Version}}"]
     workplace = make_workplace(runner)
     versions.require_plugin(workplace)
     versions.require_plugin(workplace)
     assert runner.lines[1:] == ["helm diff version"]
-    assert [command.cwd for command in runner.asked] == [Path("/repo")] * 2
-    assert runner.asked[1].without == ("HELM_DIFF_*", "HELM_DEBUG")
+    assert [command.cwd for command in runner.calls] == [Path("/repo")] * 2
+    assert runner.calls[1].without == ("HELM_DIFF_*", "HELM_DEBUG")
     assert runner.waited == ["helm version", "helm diff version"]
 
 
@@ -99,7 +99,7 @@ def test_output_without_a_version_is_refused(outcome: Outcome) -> None:
 
 
 @for_each(
-    crossed(zip(["3.18.0", "4.3.0"]), [("missing", "helm has no command diff"), ("not-executable", "permission")])
+    combine_cases(zip(["3.18.0", "4.3.0"]), [("missing", "helm has no command diff"), ("not-executable", "permission")])
 )
 def test_missing_plugin_advises_the_install_command(version: str, case: str, why: str) -> None:
     reason = check(printed(f"v{version}"), exited(TEXTS[f"plugin.{case}-{version}"]))

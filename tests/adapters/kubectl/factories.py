@@ -1,4 +1,4 @@
-"""Objects, manifests and managed fields, made for tests."""
+"""Builders for live objects, manifests and managed fields."""
 
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -12,12 +12,12 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.stacks import Stack
 from sluiceway.processes import Outcome
 
-OWN = "kubectl"
-"""The stack's own field manager, where a test names none."""
+OWN_MANAGER = "kubectl"
+"""The stack's own field manager, unless a test names another."""
 
 
 @dataclass
-class Answered:
+class FinishedCommand:
     """A command that ends with an outcome as soon as it is waited for."""
 
     outcome: Outcome
@@ -28,7 +28,7 @@ class Answered:
 
 
 def workplace(runner: Any = None, root: Path = Path("/repo"), options: Any = None, **more: Any) -> Workplace:
-    """Make the place of the stack ``web``, whose private directory is the root of its repo."""
+    """Make the workplace of the stack ``web``, whose private directory is the root of its repo."""
     return Workplace(Stack("web", "web", "kubectl", options or {}), root, runner, root, **more)
 
 
@@ -48,7 +48,7 @@ def live(
     metadata: dict[str, Any] | None = None,
     **content: Any,
 ) -> LiveObject:
-    """Make an object as the cluster holds it."""
+    """Make an object as the cluster returns it."""
     place = {} if namespace is None else {"namespace": namespace}
     return LiveObject({
         "apiVersion": version,
@@ -63,7 +63,7 @@ def entry(manager: str, fields: dict[str, Any], operation: str = "Update", **mor
     return {"manager": manager, "operation": operation, "apiVersion": "v1", "fieldsV1": fields, **more}
 
 
-def applied(fields: dict[str, Any] | None = None, manager: str = OWN, **more: Any) -> dict[str, Any]:
+def applied(fields: dict[str, Any] | None = None, manager: str = OWN_MANAGER, **more: Any) -> dict[str, Any]:
     """Make the entry of a server-side apply."""
     return entry(manager, {"f:data": {}} if fields is None else fields, "Apply", **more)
 
@@ -88,7 +88,7 @@ def manifest(
 
 
 def sides(before: LiveObject | None, **changed: Any) -> DryRunDiff:
-    """Make both sides of an object: the live one, and what an apply makes of it (None takes a field out)."""
+    """Make both sides of an object: the live one, and what an apply makes of it (None removes a field)."""
     assert before is not None
     after = {key: node for key, node in {**before.tree, **changed}.items() if node is not None}
     return DryRunDiff(before, LiveObject(after))

@@ -49,24 +49,24 @@ def _plain(node: Any) -> Any:
 
 def files(seed: int, count: int) -> list[File]:
     """Return files in the order of their names."""
-    dice = Random(seed)  # noqa: S311 - no secret
-    return [_file(dice, f"f{number:05}") for number in range(count)]
+    rng = Random(seed)  # noqa: S311 - no secret
+    return [_file(rng, f"f{number:05}") for number in range(count)]
 
 
-def _file(dice: Random, name: str) -> File:
-    trees = [_object(f"{name}-{number}", item=_node(dice, 2)) for number in range(dice.randint(0, 3))]
-    values = [{"apiVersion": "v1", "kind": "List", "items": trees}] if trees and dice.random() < 0.25 else trees
-    form = dice.choice(("yaml", "yaml", "json", "jsonnet"))
+def _file(rng: Random, name: str) -> File:
+    trees = [_object(f"{name}-{number}", item=_node(rng, 2)) for number in range(rng.randint(0, 3))]
+    values = [{"apiVersion": "v1", "kind": "List", "items": trees}] if trees and rng.random() < 0.25 else trees
+    form = rng.choice(("yaml", "yaml", "json", "jsonnet"))
     if form == "json":
-        text = dice.choice(("", "\n")).join(_json(dice, value) for value in values)
+        text = rng.choice(("", "\n")).join(_json(rng, value) for value in values)
     elif form == "jsonnet":
         text = "---\n" + "\n---\n".join(json.dumps(value, indent=3) for value in values) + "\n...\n"
     else:
-        text = dice.choice(_SEPARATORS).join(dice.choice(_COMMENTS) + _yaml(dice, value) for value in values)
-        text = dice.choice(("", "---\n", "# c\n---\n")) + text + dice.choice(("", "---", "---\n", "# c"))
-    end = dice.choice(("\n", "\n", "\r\n", "\r\r\n", "\r"))
+        text = rng.choice(_SEPARATORS).join(rng.choice(_COMMENTS) + _yaml(rng, value) for value in values)
+        text = rng.choice(("", "---\n", "# c\n---\n")) + text + rng.choice(("", "---", "---\n", "# c"))
+    end = rng.choice(("\n", "\n", "\r\n", "\r\r\n", "\r"))
     only_ours = (end == "\r" and "---" in text) or (form == "jsonnet" and (r"\ude00" in text or "longlong" in text))
-    data = text.replace("\n", end).encode(dice.choice(("utf-8", "utf-8-sig")))
+    data = text.replace("\n", end).encode(rng.choice(("utf-8", "utf-8-sig")))
     return File(f"{name}.yaml", data, trees, not only_ours)
 
 
@@ -74,32 +74,32 @@ def _object(name: str, **more: Any) -> dict[str, Any]:
     return {"apiVersion": "example.com/v1", "kind": "Asked", "metadata": {"name": name}, **more}
 
 
-def _node(dice: Random, depth: int) -> Any:
-    if not depth or dice.random() < 0.2:
-        return dice.choice(_SCALARS)
-    below = [_node(dice, depth - 1) for _ in range(dice.randint(0, 3))]
-    return below if dice.random() < 0.5 else {dice.choice(_TEXTS): node for node in below}
+def _node(rng: Random, depth: int) -> Any:
+    if not depth or rng.random() < 0.2:
+        return rng.choice(_SCALARS)
+    below = [_node(rng, depth - 1) for _ in range(rng.randint(0, 3))]
+    return below if rng.random() < 0.5 else {rng.choice(_TEXTS): node for node in below}
 
 
-def _json(dice: Random, value: Any) -> str:
-    text = json.dumps(value, ensure_ascii=dice.random() < 0.5, indent=dice.choice((None, 2, "\t")))
-    return text.replace("/", dice.choice(("/", "\\/")))
+def _json(rng: Random, value: Any) -> str:
+    text = json.dumps(value, ensure_ascii=rng.random() < 0.5, indent=rng.choice((None, 2, "\t")))
+    return text.replace("/", rng.choice(("/", "\\/")))
 
 
-def _yaml(dice: Random, value: Any) -> str:
-    style, indent = dice.choice((None, None, "|", '"')), dice.choice((2, 4))
-    return yaml.safe_dump(value, default_style=style, indent=indent, sort_keys=dice.random() < 0.5)
+def _yaml(rng: Random, value: Any) -> str:
+    style, indent = rng.choice((None, None, "|", '"')), rng.choice((2, 4))
+    return yaml.safe_dump(value, default_style=style, indent=indent, sort_keys=rng.random() < 0.5)
 
 
 def damaged(seed: int, count: int) -> Iterator[bytes]:
     """Yield files with line breaks, spaces, comments and separators of all kinds strewn around their objects."""
-    dice = Random(seed)  # noqa: S311 - no secret
+    rng = Random(seed)  # noqa: S311 - no secret
     for number in range(count):
-        pieces = dice.choices(_STRAY, k=dice.randint(1, 5))
-        for name in "ab"[: dice.choice((1, 1, 2))]:
+        pieces = rng.choices(_STRAY, k=rng.randint(1, 5))
+        for name in "ab"[: rng.choice((1, 1, 2))]:
             tree = _object(f"d{number}{name}")
             forms = (json.dumps(tree), yaml.safe_dump(tree), yaml.safe_dump(tree) + "text: |+\n  x\n")
-            pieces.insert(dice.randint(0, len(pieces)), dice.choice(forms))
+            pieces.insert(rng.randint(0, len(pieces)), rng.choice(forms))
         yield "".join(pieces).encode()
 
 

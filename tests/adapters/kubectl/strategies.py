@@ -8,7 +8,7 @@ from typing import Any, Final
 from sluiceway.adapters.kubernetes.goscalars import json_value, resolve
 from sluiceway.model.trees import Float
 from tests.adapters.kubectl.cases import load_cases
-from tests.strategies import between, builds, flags, one_of, text_of
+from tests.strategies import booleans, builds, integers, one_of, text_of
 
 LONGEST_KEY = 128
 """Where Go's emitter starts to write a key behind a question mark."""
@@ -26,68 +26,68 @@ texts = one_of(one_of(*HOSTILE_TEXTS), text_of(_CHARACTERS, 12))
 names = text_of("abcyn01", 3, 1)
 _odd_keys = one_of("y", "true", "null", "5", "1.5", "a.b/c", "a-b", "_a", "A", "a b", "x" * 130, "last-applied")
 keys = one_of(names, names, _odd_keys, texts)
-_whole_numbers = one_of(between(-3, 12), between(-(2**63), 2**64 - 1))
+_whole_numbers = one_of(integers(-3, 12), integers(-(2**63), 2**64 - 1))
 _floats = builds(
     lambda digits, power: json_value(float(f"{digits}e{power}")),
-    between(-9999, 9999),
-    one_of(between(-4, 20), between(-324, 300)),
+    integers(-9999, 9999),
+    one_of(integers(-4, 20), integers(-324, 300)),
 )
-scalars = one_of(None, flags, _whole_numbers, _floats, texts)
+scalars = one_of(None, booleans, _whole_numbers, _floats, texts)
 
 
-def trees(dice: Random) -> dict[str, Any]:
+def trees(rng: Random) -> dict[str, Any]:
     """Draw a map of maps, lists and scalars."""
-    return {keys(dice): _node(dice, 3) for _ in range(dice.randint(1, 3))}
+    return {keys(rng): _node(rng, 3) for _ in range(rng.randint(1, 3))}
 
 
-def _node(dice: Random, depth: int) -> Any:
-    shape = dice.randrange(3) if depth else 0
+def _node(rng: Random, depth: int) -> Any:
+    shape = rng.randrange(3) if depth else 0
     if shape == 0:
-        return scalars(dice)
-    below = [_node(dice, depth - 1) for _ in range(dice.randint(0, 3))]
-    return below if shape == 1 else {keys(dice): node for node in below}
+        return scalars(rng)
+    below = [_node(rng, depth - 1) for _ in range(rng.randint(0, 3))]
+    return below if shape == 1 else {keys(rng): node for node in below}
 
 
-def _edited(dice: Random, node: Any) -> Any:
+def _edited(rng: Random, node: Any) -> Any:
     """Draw what became of a tree: parts of it kept, changed, dropped and added."""
-    choice = dice.randint(0, 5)
+    choice = rng.randint(0, 5)
     if choice == 0 or not isinstance(node, dict | list):
-        return scalars(dice) if choice == 0 else node
+        return scalars(rng) if choice == 0 else node
     if isinstance(node, list):
-        kept = [_edited(dice, item) for item in node if dice.randint(0, 5)]
-        return [*kept, scalars(dice)] if choice == 1 else kept
-    tree = {key: _edited(dice, child) for key, child in node.items() if dice.randint(0, 5)}
-    return {**tree, keys(dice): scalars(dice)} if choice == 1 else tree
+        kept = [_edited(rng, item) for item in node if rng.randint(0, 5)]
+        return [*kept, scalars(rng)] if choice == 1 else kept
+    tree = {key: _edited(rng, child) for key, child in node.items() if rng.randint(0, 5)}
+    return {**tree, keys(rng): scalars(rng)} if choice == 1 else tree
 
 
-def pairs(dice: Random) -> tuple[dict[str, Any], dict[str, Any]]:
+def pairs(rng: Random) -> tuple[dict[str, Any], dict[str, Any]]:
     """Draw a map, and what became of it."""
-    before = trees(dice)
-    after = _edited(dice, before)
+    before = trees(rng)
+    after = _edited(rng, before)
     return before, after if isinstance(after, dict) and after else before
 
 
-def bare_objects(dice: Random) -> dict[str, Any]:
+def bare_objects(rng: Random) -> dict[str, Any]:
     """Draw a Kubernetes object that has metadata alone."""
-    metadata: dict[str, Any] = {"name": names(dice)}
-    if flags(dice):
-        metadata["namespace"] = names(dice)
-    if flags(dice):
-        metadata["labels"] = {names(dice): texts(dice) for _ in range(dice.randint(0, 2))}
-    kind = dice.choice([("v1", "ConfigMap"), ("v1", "Secret"), ("apps/v1", "Deployment"), ("e.com/v1", "W")])
+    metadata: dict[str, Any] = {"name": names(rng)}
+    if booleans(rng):
+        metadata["namespace"] = names(rng)
+    if booleans(rng):
+        metadata["labels"] = {names(rng): texts(rng) for _ in range(rng.randint(0, 2))}
+    kind = rng.choice([("v1", "ConfigMap"), ("v1", "Secret"), ("apps/v1", "Deployment"), ("e.com/v1", "W")])
     return {"apiVersion": kind[0], "kind": kind[1], "metadata": metadata}
 
 
-def objects(dice: Random) -> dict[str, Any]:
+def objects(rng: Random) -> dict[str, Any]:
     """Draw a Kubernetes object with any content."""
-    return {**trees(dice), **bare_objects(dice)}
+    return {**trees(rng), **bare_objects(rng)}
 
 
-def object_pairs(dice: Random) -> tuple[dict[str, Any] | None, dict[str, Any] | None]:
+def object_pairs(rng: Random) -> tuple[dict[str, Any] | None, dict[str, Any] | None]:
     """Draw both sides of an object as a diff shows them: one of them may be missing."""
-    before = objects(dice)
-    after = {**before, "spec": _edited(dice, before.get("spec", {"a": 1}))}
-    return dice.choice([(before, after), (before, after), (None, after), (before, None)])
+    before = objects(rng)
+    after = {**before, "spec": _edited(rng, before.get("spec", {"a": 1}))}
+    return rng.choice([(before, after), (before, after), (None, after), (before, None)])
 
 
 def dump(tree: Any) -> str:

@@ -22,10 +22,10 @@ class Answering:
     """Answers every command alike, and keeps what it was asked."""
 
     outcome: Outcome
-    asked: list[Command] = field(default_factory=list)
+    calls: list[Command] = field(default_factory=list)
 
     def start(self, command: Command) -> Running:
-        self.asked.append(command)
+        self.calls.append(command)
         return self
 
     def run(self, command: Command) -> Outcome:
@@ -100,8 +100,8 @@ def test_version_timeout_is_reported() -> None:
 def test_version_check_runs_one_client_only_command() -> None:
     runner = Answering(printed("v1.37.1"))
     adapter.check_version(runner, Path("/repo"))
-    assert [command.argv for command in runner.asked] == [("kubectl", "version", "--client", "--output=json")]
-    assert runner.asked[0].cwd == Path("/repo")
+    assert [command.argv for command in runner.calls] == [("kubectl", "version", "--client", "--output=json")]
+    assert runner.calls[0].cwd == Path("/repo")
 
 
 def test_a_drift_check_runs_no_command_beyond_the_preview(tmp_path: Path) -> None:
@@ -117,4 +117,4 @@ def test_a_drift_check_runs_no_command_beyond_the_preview(tmp_path: Path) -> Non
     assert [(change.changed_keys, change.holders[0].manager) for change in found.drift] == [
         (("data.k",), "kubectl-patch")
     ]
-    assert answers.asked == ["diff", "get"]
+    assert answers.calls == ["diff", "get"]

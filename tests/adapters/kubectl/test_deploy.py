@@ -73,7 +73,7 @@ STATED = Pair(manifest(namespace="other"), live(namespace="other"), address="Con
         (2 * b"configmap/a serverside-applied\n", (STATED,)),
     ],
 )
-def test_what_kubectl_has_just_applied_is_not_deleted(tmp_path: Path, said: bytes, stated: tuple[Pair, ...]) -> None:
+def test_object_that_was_just_applied_is_not_deleted(tmp_path: Path, said: bytes, stated: tuple[Pair, ...]) -> None:
     result = deployed(tmp_path, Warned(applied=said), *stated, deletes=(GOES,))
 
     assert isinstance(result, Failure)

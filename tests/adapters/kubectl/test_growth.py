@@ -12,7 +12,7 @@ from sluiceway.adapters.kubectl.pruning.rules import ObjectIndex, OtherUse
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from tests.adapters.kubectl.factories import live, manifest
 from tests.adapters.kubectl.pruning.test_rules import around, candidate, ours
-from tests.strategies import builds, for_all, one_of, some
+from tests.strategies import builds, for_all, one_of, tuples_of
 
 
 def one_name_in_many_namespaces(size: int) -> int:
@@ -54,7 +54,7 @@ def test_calls_grow_linearly_with_the_objects(work: Callable[[int], int]) -> Non
 NAMED = (one_of("ConfigMap", "Role"), one_of("a", "b"), one_of(None, "t", "u"))
 
 
-@for_all(some(builds(manifest, *NAMED), 6), builds(live, *NAMED), one_of(None, "t"))
+@for_all(tuples_of(builds(manifest, *NAMED), 6), builds(live, *NAMED), one_of(None, "t"))
 def test_index_lookup_matches_linear_search(stated, found, home) -> None:
     first = next((number for number, each in enumerate(stated) if each.matches(found, home)), None)
     assert ObjectIndex(((each, number) for number, each in enumerate(stated)), home).find(found) == first

@@ -5,8 +5,8 @@ import pytest
 from sluiceway.adapters.base import Proposal
 from sluiceway.adapters.kubectl.proposals import propose
 from tests.adapters.kubectl.manifests.test_inputs import write
-from tests.adapters.kubernetes.random_trees import dice_of, seeds
-from tests.strategies import builds, one_of, some, text_of
+from tests.adapters.kubernetes.random_trees import seeded_random, seeds
+from tests.strategies import builds, one_of, text_of, tuples_of
 
 
 def manifest(kind: str, name: str, namespace: str = "", version: str = "v1") -> str:
@@ -201,7 +201,7 @@ def test_mutual_needs_create_no_dependency_cycle(tmp_path: Path) -> None:
         ("kubectl delete -k k/plain", "k/job"),
     ],
 )
-def test_what_the_readme_applies_is_preferred(tmp_path: Path, command: str, stack: str) -> None:
+def test_path_that_the_readme_applies_is_preferred(tmp_path: Path, command: str, stack: str) -> None:
     files = {"k/plain/": "resources: [a.yaml]", "k/plain/a.yaml": app(), "k/job/": "resources: [../plain]"}
     assert list(found(tmp_path, files | {"README.md": command})[0]) == [stack]
 
@@ -245,15 +245,15 @@ NAMES = ["README.md", "a/", "a/web.yaml", "a/prod.yaml", "a/b/", "a/b/web.yaml",
 PIECES = [app(), SHOP, "resources: [web.yaml, ../../a, ..]\n", "kind: Component\n", "kubectl apply -k a", "{{", "- "]
 
 
-contents = builds("".join, some(one_of(one_of(*PIECES), one_of(*PIECES), text_of("a:- \n\0é{#", 4)), 3))
+contents = builds("".join, tuples_of(one_of(one_of(*PIECES), one_of(*PIECES), text_of("a:- \n\0é{#", 4)), 3))
 
 
 @seeds
 def test_proposed_stack_always_exists_and_is_not_also_left_out(tmp_path, seed):
-    dice = dice_of(seed)
+    rng = seeded_random(seed)
     for root in (tmp_path / str(number) for number in range(20)):
         root.mkdir()
-        stacks, left_out = found(root, {name: contents(dice) for name in dice.sample(NAMES, dice.randint(0, 8))})
+        stacks, left_out = found(root, {name: contents(rng) for name in rng.sample(NAMES, rng.randint(0, 8))})
         assert all((root / path).exists() and path not in left_out for path in stacks)
 
 

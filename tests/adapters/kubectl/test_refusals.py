@@ -9,7 +9,16 @@ from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.adapters.kubectl.refusals import explain_apply_error, explain_diff_error
 from sluiceway.adapters.kubernetes.objects import LAST_APPLIED
 from sluiceway.processes import Command, Outcome
-from tests.adapters.kubectl.factories import Answered, applied, entry, kubectl_for, live, manifest, owned_by, workplace
+from tests.adapters.kubectl.factories import (
+    FinishedCommand,
+    applied,
+    entry,
+    kubectl_for,
+    live,
+    manifest,
+    owned_by,
+    workplace,
+)
 from tests.adapters.kubectl.test_errors import TEXTS, reason_of
 from tests.strategies import for_each
 
@@ -30,8 +39,8 @@ class DryRun:
         assert self.outcome is not None
         return self.outcome
 
-    def start(self, command: Command) -> Answered:
-        return Answered(self.run(command))
+    def start(self, command: Command) -> FinishedCommand:
+        return FinishedCommand(self.run(command))
 
 
 def kubectl(dry_run: Outcome | None = None, manifests: tuple[Manifest, ...] = SET) -> Kubectl:

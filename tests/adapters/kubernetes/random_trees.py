@@ -10,18 +10,18 @@ seeds = pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.ma
 """One seed for every run, and more for the long one."""
 
 
-def dice_of(seed: int) -> Random:
+def seeded_random(seed: int) -> Random:
     return Random(seed)  # noqa: S311 - no secret
 
 
-def tree(dice: Random, leaf: Callable[[], Any], keys: Sequence[str], depth: int = 3) -> Any:
+def tree(rng: Random, leaf: Callable[[], Any], keys: Sequence[str], depth: int = 3) -> Any:
     """Return a leaf, a list, a map, or a list of items with names."""
-    shape = dice.randrange(4) if depth else 0
+    shape = rng.randrange(4) if depth else 0
     if shape == 0:
         return leaf()
-    below = [tree(dice, leaf, keys, depth - 1) for _ in range(dice.randrange(4))]
+    below = [tree(rng, leaf, keys, depth - 1) for _ in range(rng.randrange(4))]
     if shape == 1:
         return below
     if shape == 2:
-        return {dice.choice(keys): node for node in below}
-    return [{"name": dice.choice("abc"), keys[0]: node} for node in below]
+        return {rng.choice(keys): node for node in below}
+    return [{"name": rng.choice("abc"), keys[0]: node} for node in below]

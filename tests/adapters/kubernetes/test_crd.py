@@ -7,7 +7,7 @@ import pytest
 from sluiceway.adapters.kubernetes.crd import likely_names, schema_differences, schema_violations
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from tests.adapters.helm.kinds import custom, definition
-from tests.adapters.kubernetes.random_trees import dice_of, seeds, tree
+from tests.adapters.kubernetes.random_trees import seeded_random, seeds, tree
 
 OBJECT, ANY = {"type": "object"}, {"x-kubernetes-preserve-unknown-fields": True}
 KEYS = ["properties", "items", "additionalProperties", "enum", "a"]
@@ -51,9 +51,9 @@ def test_schema_differences(extra_rules: Any, expected: list[str]) -> None:
 
 @seeds
 def test_malformed_schemas_do_not_raise(seed: int) -> None:
-    dice = dice_of(seed)
+    rng = seeded_random(seed)
     for _ in range(100):
-        first, second = (tree(dice, lambda: dice.choice([None, True, False, *KEYS]), KEYS) for _ in "ab")
+        first, second = (tree(rng, lambda: rng.choice([None, True, False, *KEYS]), KEYS) for _ in "ab")
         assert schema_differences(with_spec(first), with_spec(second)) == schema_differences(
             with_spec(second), with_spec(first)
         )

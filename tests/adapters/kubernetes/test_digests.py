@@ -15,7 +15,7 @@ from sluiceway.adapters.kubernetes.digests import (
 from sluiceway.model.changes import Change
 from tests.adapters.kubernetes import random_trees
 from tests.fakes import FakeRunner, stack
-from tests.strategies import any_text, between, for_all, one_of
+from tests.strategies import any_text, for_all, integers, one_of
 
 
 def cluster(path: str, context: str | None = None, **environment: str) -> str:
@@ -64,9 +64,9 @@ def test_digest_depends_on_types() -> None:
     assert len({digest(read(f"a: {text}")) for text in written}) == len(written)
 
 
-def trees(dice):
-    leaves = one_of(None, True, False, 0, 1, "", "1", between(-(2**70), 2**70), any_text(3))
-    return random_trees.tree(dice, lambda: leaves(dice), ["", "a", "b"])
+def trees(rng):
+    leaves = one_of(None, True, False, 0, 1, "", "1", integers(-(2**70), 2**70), any_text(3))
+    return random_trees.tree(rng, lambda: leaves(rng), ["", "a", "b"])
 
 
 @for_all(trees, trees, examples=100)

@@ -15,7 +15,7 @@ from sluiceway.adapters.known_errors import KnownError
 from sluiceway.model.phrases import DRIFT_OFFERS_REPAIR
 from sluiceway.model.reasons import Detail
 from sluiceway.processes import End, Outcome
-from tests.adapters.kubernetes.random_trees import dice_of
+from tests.adapters.kubernetes.random_trees import seeded_random
 from tests.adapters.stderr_examples import CANARY, HELM, KUBECTL, Tool, everything
 
 each_tool = pytest.mark.parametrize("tool", [KUBECTL, HELM], ids=["kubectl", "helm"])
@@ -175,9 +175,9 @@ UNQUOTED = {
 """Examples in which the text of others is passed on as it is; everywhere else a value is quoted."""
 
 
-def hostile(tool: Tool, dice: Random) -> str:
-    before, after = ("".join(dice.choices('ab".: \n\\[]{}-,=*#()<>', k=dice.choice((0, 0, 1, 3, 12)))) for _ in "ab")
-    return before + dice.choice(LOOKALIKES[tool.name]) + after
+def hostile(tool: Tool, rng: Random) -> str:
+    before, after = ("".join(rng.choices('ab".: \n\\[]{}-,=*#()<>', k=rng.choice((0, 0, 1, 3, 12)))) for _ in "ab")
+    return before + rng.choice(LOOKALIKES[tool.name]) + after
 
 
 def quoted(text: str) -> str:
@@ -188,13 +188,13 @@ def quoted(text: str) -> str:
 @each_tool
 @rounds
 def test_no_value_in_an_example_is_in_its_reason(tool: Tool, rounds: int) -> None:
-    dice = dice_of(1)
+    rng = seeded_random(1)
     for name, text in tool.texts.items():
         if "CANARY" not in text or name.startswith(MARK_IS_A_NAME[tool.name]):
             continue
         assert "CANARY" not in everything(tool.reason_of(name)), name
         for _ in range(0 if name.startswith(MARK_IS_A_KEY) else 3 * rounds):
-            value = hostile(tool, dice)
+            value = hostile(tool, rng)
             plain, logged = value if re.match(UNQUOTED[tool.name], name) else quoted(value), quoted(quoted(value))
             lines = (
                 (logged if "level=" in line else plain).join(re.split(r"CANARY\w*", line)) for line in text.split("\n")
@@ -206,22 +206,22 @@ def test_no_value_in_an_example_is_in_its_reason(tool: Tool, rounds: int) -> Non
 @each_tool
 @rounds
 def test_text_after_an_error_never_reaches_its_reason(tool: Tool, rounds: int) -> None:
-    dice = dice_of(1)
+    rng = seeded_random(1)
     for name, text in tool.texts.items():
         if tool is KUBECTL and "entry" not in tool.expected[name]:
             continue  # some of these contain no error, so the appended text would be the first
         # A list of conflicts goes on in the next line.
         end = "\n\nPlease review the fields above\n" if tool is KUBECTL and "conflict" in name else "\n\n"
         for _ in range(rounds):
-            stderr = text.rstrip("\n") + end + hostile(tool, dice)
+            stderr = text.rstrip("\n") + end + hostile(tool, rng)
             assert CANARY not in everything(tool.reason(stderr, name)), stderr
 
 
 @rounds
 def test_a_value_in_the_key_of_a_list_item_is_never_part_of_a_field(rounds: int) -> None:
-    dice = dice_of(1)
+    rng = seeded_random(1)
     for _ in range(50 * rounds):
-        pieces = dice.choices([".a", "[", "]", '"', "\\", CANARY, "=", "x", " ", ": ", ".b"], k=dice.randrange(13))
+        pieces = rng.choices([".a", "[", "]", '"', "\\", CANARY, "=", "x", " ", ": ", ".b"], k=rng.randrange(13))
         key = json.dumps("".join(pieces))
         fields = f"- .spec.replicas\n- .spec.containers[name={key}].env[name={key}].value\n"
         conflict = f'Apply failed with 2 conflicts: conflicts with "m" using v1:\n{fields}'
@@ -233,9 +233,9 @@ def test_a_value_in_the_key_of_a_list_item_is_never_part_of_a_field(rounds: int)
 
 @rounds
 def test_invalid_fields_name_neither_keys_nor_values(rounds: int) -> None:
-    dice = dice_of(1)
+    rng = seeded_random(1)
     for _ in range(50 * rounds):
-        value = json.dumps(f"{hostile(KUBECTL, dice)}, {CANARY}: Forbidden")
+        value = json.dumps(f"{hostile(KUBECTL, rng)}, {CANARY}: Forbidden")
         causes = f"[data[{CANARY}]: Invalid value: {value}: why, metadata.labels[{CANARY}]: Too long]"
         reason = KUBECTL.reason(f'Error from server (Invalid): Secret "s" is invalid: {causes}')
         assert reason.names["field"] == "data, metadata.labels[]", value

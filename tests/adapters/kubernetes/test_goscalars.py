@@ -6,7 +6,7 @@ import pytest
 
 from sluiceway.adapters.kubernetes.goscalars import JSON, json_value, key_string, resolve
 from sluiceway.model.trees import Float
-from tests.strategies import between, for_all, one_of, text_of
+from tests.strategies import for_all, integers, one_of, text_of
 
 
 @pytest.mark.parametrize("text", ["1", "-1", "0", "9007199254740993", "-9223372036854775808", "18446744073709551615"])
@@ -18,8 +18,8 @@ def test_integers_are_exact(text: str) -> None:
 def floats(form):
     """Generate finite floats from random bits, and the values at which their format changes."""
 
-    def from_random_bits(dice):
-        (number,) = struct.unpack(form, dice.randbytes(struct.calcsize(form)))
+    def from_random_bits(rng):
+        (number,) = struct.unpack(form, rng.randbytes(struct.calcsize(form)))
         return number if math.isfinite(number) else 0.0
 
     return one_of(
@@ -27,7 +27,7 @@ def floats(form):
     )
 
 
-@for_all(one_of(between(-(2**63), 2**64 - 1), between(-9, 9), one_of(-(2**63), 2**64 - 1, 2**63)), examples=60)
+@for_all(one_of(integers(-(2**63), 2**64 - 1), integers(-9, 9), one_of(-(2**63), 2**64 - 1, 2**63)), examples=60)
 def test_integers_of_64_bits_are_equal_in_yaml_and_json(number: int) -> None:
     for read in (json_value(resolve(str(number))), JSON.decode(str(number))):
         assert type(read) is int

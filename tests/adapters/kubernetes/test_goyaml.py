@@ -7,7 +7,7 @@ import pytest
 from sluiceway.adapters.kubernetes.goyaml import DEPTH_LIMIT, RepeatedKey, UnreadableYAML, load
 from sluiceway.model.trees import Float, is_same_tree
 from tests.adapters.kubectl.strategies import dump, trees
-from tests.adapters.kubernetes.random_trees import dice_of
+from tests.adapters.kubernetes.random_trees import seeded_random
 from tests.adapters.kubernetes.yaml_cases import CASES
 from tests.strategies import for_all
 
@@ -189,9 +189,9 @@ def test_kubectl_output_round_trips(tree: Any) -> None:
 
 
 def test_any_text_is_read_or_refused_at_one_of_its_lines() -> None:
-    dice = dice_of(1)
+    rng = seeded_random(1)
     for _ in range(300):
-        text, line = "".join(dice.choices("ab: -[]{}#&*!|>'\"%@`,?\n\t~1.0_", k=dice.randrange(40))), 1
+        text, line = "".join(rng.choices("ab: -[]{}#&*!|>'\"%@`,?\n\t~1.0_", k=rng.randrange(40))), 1
         try:
             load(text)
         except UnreadableYAML as error:

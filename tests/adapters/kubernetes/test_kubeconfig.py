@@ -50,7 +50,7 @@ def test_first_file_that_sets_a_context_wins(contents, expected) -> None:
     assert context_in(*contents) == expected
 
 
-@for_all(text_of("aB0-_./:@ #'ä", 8, least=1), examples=200)
+@for_all(text_of("aB0-_./:@ #'ä", 8, min_size=1), examples=200)
 def test_a_written_name_is_read_back(name: str) -> None:
     config = {"apiVersion": "v1", "current-context": f"c{name}", "kind": "Config"}
     assert context_in(yaml.safe_dump(config)) == context_in(json.dumps(config, indent=2)) == f"c{name}"

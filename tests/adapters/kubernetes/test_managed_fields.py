@@ -19,7 +19,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, Float
 from tests.adapters.kubectl.factories import applied, entry, live, owned_by
-from tests.strategies import any_text, between, builds, for_all, some
+from tests.strategies import any_text, builds, for_all, integers, tuples_of
 
 CANARY = "c4n4ry-v4lue"
 NAME_A, NAME_B = 'k:{"name":"A"}', 'k:{"name":"B"}'
@@ -372,14 +372,14 @@ def test_find_value_treats_null_as_missing() -> None:
     assert PathTranslator([], {"a": {"b": 1}}, {"a": {"b": 0}}).find_value(("a", "b")) == 0
 
 
-@for_all(lambda dice: dice.sample("ABCD", 4), lambda dice: dice.sample("ABCD", 4), between(0, 3))
+@for_all(lambda rng: rng.sample("ABCD", 4), lambda rng: rng.sample("ABCD", 4), integers(0, 3))
 def test_keyed_item_is_found_in_any_order(before: list[str], after: list[str], index: int) -> None:
     fields: dict[str, Any] = {"f:env": {f"k:{json.dumps({'name': name})}": {"f:value": {}} for name in before}}
     trees = [{"env": [{"name": name, "value": name} for name in names]} for names in (before, after)]
     assert PathTranslator([fields], *trees).find_value(("env", index, "value")) == before[index]
 
 
-@for_all(builds(lambda keys: dict.fromkeys(keys, 1), some(any_text(3), 4)))
+@for_all(builds(lambda keys: dict.fromkeys(keys, 1), tuples_of(any_text(3), 4)))
 def test_every_field_of_a_field_set_is_owned(tree: dict[str, int]) -> None:
     fields: dict[str, Any] = {f"f:{key}": {} for key in tree}
     assert list(resolve_fields(fields, tree)) == [FieldSetNode((key,), is_leaf=True, is_owned=True) for key in tree]

@@ -15,7 +15,7 @@ from sluiceway.job_log.gaps import LINE_CUT_NOTE, OUTPUT_CUT_NOTE
 from sluiceway.job_log.masking import Masker
 from sluiceway.processes import Command
 from sluiceway.processes.streams import StderrFilter
-from tests.adapters.kubernetes.random_trees import dice_of, seeds, tree
+from tests.adapters.kubernetes.random_trees import seeded_random, seeds, tree
 
 REAL_ERRORS = {
     path.stem: path.read_text(encoding="utf-8") for path in sorted((Path(__file__).parent / "quoted").iterdir())
@@ -103,16 +103,16 @@ def test_gaps_and_known_secrets_are_both_masked(known: str) -> None:
 
 @seeds
 def test_exactly_the_refused_value_is_cut(seed: int) -> None:
-    dice = dice_of(seed)
+    rng = seeded_random(seed)
 
     def text() -> str:
-        return "".join(dice.choices([*"{}[]()\"'\\\n:, ", "CANARY", "\nError: "], k=dice.randrange(7)))
+        return "".join(rng.choices([*"{}[]()\"'\\\n:, ", "CANARY", "\nError: "], k=rng.randrange(7)))
 
     def leaf() -> Any:
-        return dice.choice([f"{text()}CANARY", f"{text()}CANARY", dice.randint(-99, 10**9), True, False])
+        return rng.choice([f"{text()}CANARY", f"{text()}CANARY", rng.randint(-99, 10**9), True, False])
 
     for _ in range(150):
-        value = tree(dice, leaf, [text(), text(), text()], depth=2)
+        value = tree(rng, leaf, [text(), text(), text()], depth=2)
         message = f"spec: Invalid value: {json.dumps(value, separators=(',', ':'))}: why"
         assert logged(message) == "spec: Invalid value: ***: why", message
         assert "CANARY" not in logged(f'level=WARN msg="failed" error={json.dumps(message)}'), message

@@ -219,17 +219,15 @@ def test_long_lists_are_compared_quickly(item: Any, length: int) -> None:
 
 def sides(seed: int) -> Iterator[tuple[Any, Any]]:
     """Yield pairs of small trees, made of so few words that they have much in common."""
-    dice = random_trees.dice_of(seed)
+    rng = random_trees.seeded_random(seed)
 
     def node() -> Any:
-        return random_trees.tree(
-            dice, lambda: dice.choice(["a", "b", 1, True, None]), ["x", "y.z"], dice.choice((2, 3))
-        )
+        return random_trees.tree(rng, lambda: rng.choice(["a", "b", 1, True, None]), ["x", "y.z"], rng.choice((2, 3)))
 
     for _ in range(150):
         yield {"spec": node()}, {"spec": node()}
         items = [node() for _ in range(3)]
-        yield {"spec": dice.choices(items, k=dice.randrange(4))}, {"spec": dice.choices(items, k=dice.randrange(4))}
+        yield {"spec": rng.choices(items, k=rng.randrange(4))}, {"spec": rng.choices(items, k=rng.randrange(4))}
 
 
 @pytest.mark.slow

@@ -52,10 +52,10 @@ DENIED = "reading (QUOTED): operation error RDS: DescribeDBInstances, StatusCode
 class Tool:
     root: Path
     has_state: bool = True
-    asked: list[str] = field(default_factory=list)
+    calls: list[str] = field(default_factory=list)
 
     def run(self, command):
-        self.asked.append(command.argv[1])
+        self.calls.append(command.argv[1])
         if command.argv[1] == "state":
             return Outcome("exited", 0 if self.has_state else 1)
         return Outcome("exited", 0, json.dumps({"provider_schemas": {"acme": PROVIDER}}).encode())
@@ -177,7 +177,7 @@ def test_a_warning_and_a_typo_cost_no_command(tool):
     code = 'resource "db" "a" { size = db.main.password }'
     assert "QUOTED" not in tool.logged(code, severity="warning", shown=True)
     assert "QUOTED" in tool.logged(code, summary="Unsupported argument")
-    assert tool.asked == []
+    assert tool.calls == []
 
 
 @pytest.mark.parametrize(("value", "is_whole"), [("secret", False), (MaybeSecret("plain"), True)])

@@ -28,18 +28,18 @@ class Tofu:
     printed: dict[str, str] = field(default_factory=PRINTED.copy)
     environment: dict[str, str] = field(default_factory=dict)
     lineage: str = "the-lineage"
-    asked: list[Command] = field(default_factory=list)
+    calls: list[Command] = field(default_factory=list)
     modes: list[int] = field(default_factory=list)
 
     def start(self, command):
-        self.asked.append(command)
+        self.calls.append(command)
         return self
 
     def run(self, command):
         return self.start(command).wait()
 
     def wait(self):
-        command = self.asked[-1]
+        command = self.calls[-1]
         stdout = self.printed.get(command.argv[1], "")
         for file in (Path(word[5:]) for word in command.argv if word.startswith("-out=")):
             self.modes.append(stat.S_IMODE(file.stat().st_mode))
@@ -61,7 +61,7 @@ class Tofu:
 
     @property
     def does(self):
-        return [command.argv[1] for command in self.asked]
+        return [command.argv[1] for command in self.calls]
 
 
 @pytest.fixture
@@ -85,20 +85,20 @@ def test_a_deploy_applies_the_private_plan_in_its_workspace_and_leaves_no_file(t
     row = deploy_stack(tofu.job(), NET, approve=lambda _row: Approved(approved), approved=approved)
     assert (row.outcome, row.done) == ("deployed", ("applied terraform_data.a",))
     assert tofu.does == ["version", "init", "plan", "show", "apply"]
-    assert "-refresh=false" not in tofu.asked[-3].argv
-    seen = [command_environment(tofu.environment, command) for command in tofu.asked[1:]]
+    assert "-refresh=false" not in tofu.calls[-3].argv
+    seen = [command_environment(tofu.environment, command) for command in tofu.calls[1:]]
     assert [env.get("TF_WORKSPACE") for env in seen] == ["prod"] * 4
     assert ["TF_CLI_ARGS" in env for env in seen] == [False, True, False, True]
     assert not [name for env in seen for name in env if name.startswith("TF_LOG")]
-    assert all("-var-file=prod.tfvars" in command.argv for command in tofu.asked[1:])
-    assert f"-out={tofu.asked[-1].argv[-1]}" in tofu.asked[2].argv
-    assert (tofu.modes, Path(tofu.asked[-1].argv[-1]).exists()) == ([0o600], False)
+    assert all("-var-file=prod.tfvars" in command.argv for command in tofu.calls[1:])
+    assert f"-out={tofu.calls[-1].argv[-1]}" in tofu.calls[2].argv
+    assert (tofu.modes, Path(tofu.calls[-1].argv[-1]).exists()) == ([0o600], False)
 
 
 def test_hash_depends_on_the_value_and_the_lineage(tofu):
     first = tofu.preview().hash
     assert tofu.preview().hash == first
-    assert "the-lineage" in tofu.world.concealed
+    assert "the-lineage" in tofu.world.masked
     assert replace(tofu, lineage="another").preview().hash != first
     tofu.printed["show"] = tofu.printed["show"].replace("CANARY-2", "CANARY-3")
     assert tofu.deploy(lambda _row: Approved(first)).outcome == "moved"
@@ -115,7 +115,7 @@ def test_without_a_lineage_no_value_is_in_the_hash(tofu):
 
 def test_a_plan_file_that_changed_is_not_applied(tofu):
     def approve(row):
-        Path(tofu.asked[-1].argv[-1]).write_text("another plan")
+        Path(tofu.calls[-1].argv[-1]).write_text("another plan")
         return Approved(row.hash)
 
     assert (tofu.deploy(approve).outcome, tofu.does[-1]) == ("moved", "show")
@@ -161,21 +161,21 @@ def test_a_plan_that_is_not_understood_fails_and_is_removed(tofu, changed, kind)
     row = tofu.deploy()
     assert (row.outcome, row.reason.kind) == ("failed", kind)
     assert "CANARY" not in repr(row)
-    assert not Path(tofu.asked[-1].argv[-1]).exists()
+    assert not Path(tofu.calls[-1].argv[-1]).exists()
 
 
 def test_each_workspace_has_its_own_init_and_only_a_deploy_takes_the_lock(tofu):
     stacks = [NET, replace(NET, id="b", options={**NET.options, "workspace": "b"})]
     job = tofu.job(*stacks)
     assert [preview_stack(job, stack).state for stack in (*stacks, NET)] == ["pending"] * 3
-    assert [command.env["TF_WORKSPACE"] for command in tofu.asked if command.argv[1] == "init"] == ["prod", "b"]
-    assert all("-lock=false" in command.argv for command in tofu.asked if command.argv[1] == "plan")
+    assert [command.env["TF_WORKSPACE"] for command in tofu.calls if command.argv[1] == "init"] == ["prod", "b"]
+    assert all("-lock=false" in command.argv for command in tofu.calls if command.argv[1] == "plan")
 
     deploy_stack(job, NET, approve=lambda row: Approved(row.hash))
-    plain, refreshing = [command.argv for command in tofu.asked if command.argv[1] == "plan"][-2:]
+    plain, refreshing = [command.argv for command in tofu.calls if command.argv[1] == "plan"][-2:]
     assert {"-refresh=false", "-lock=false"} <= set(plain)
     assert "-lock-timeout=60s" in refreshing
-    assert f"-out={tofu.asked[-1].argv[-1]}" in refreshing
+    assert f"-out={tofu.calls[-1].argv[-1]}" in refreshing
 
 
 NO_CHANGE = '{"type":"change_summary","changes":{"add":0,"change":0,"remove":0,"operation":"plan"}}'
@@ -304,7 +304,7 @@ def test_stacks_run_each_command_concurrently(tofu):
 
     class Meeting(Tofu):
         def wait(self):
-            if self.asked[-1].argv[1] in ("plan", "show"):
+            if self.calls[-1].argv[1] in ("plan", "show"):
                 both_running.wait()
             return super().wait()
 

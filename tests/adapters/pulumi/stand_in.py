@@ -19,7 +19,7 @@ from sluiceway.runs.diff import diff_stack
 from sluiceway.runs.preview import preview_stack
 from tests.fakes import World, override
 
-MARKED = {SIGNATURE: SECRET_SIGNATURE, "ciphertext": "[secret]"}
+MASKED_SECRET = {SIGNATURE: SECRET_SIGNATURE, "ciphertext": "[secret]"}
 ROOT = "urn:pulumi:dev::app::pulumi:pulumi:Stack::app-dev"
 PROVIDER = "urn:pulumi:dev::app::pulumi:providers:shelf::default"
 KEY = "0b0e7a52-55b3-4c4b-9c0c-8d1f6f1f3a11"
@@ -31,8 +31,8 @@ def urn(name):
 
 def state(name="db", inputs=None, **more):
     inputs = inputs or {}
-    own = {"urn": urn(name), "custom": True, "id": f"{name}-1", "parent": ROOT, "provider": f"{PROVIDER}::{KEY}"}
-    return {**own, "inputs": inputs, "outputs": inputs, **more}
+    identity = {"urn": urn(name), "custom": True, "id": f"{name}-1", "parent": ROOT, "provider": f"{PROVIDER}::{KEY}"}
+    return {**identity, "inputs": inputs, "outputs": inputs, **more}
 
 
 def step(op, old=None, new=None, paths=None, **more):
@@ -80,17 +80,21 @@ def outputs(old, new, op="same"):
     return step(op, None if op == "create" else {"urn": ROOT, "outputs": old}, {"urn": ROOT, "outputs": new})
 
 
-def said(message, severity="error", about=None):
+def diagnostic(message, severity="error", about=None):
     return {"diagnosticEvent": {"message": message, "severity": severity, "urn": about}}
 
 
 def printed(*events, **summary):
     """Return the stream of steps, each of which begins and ends, and of other events, with the summary that fits."""
-    steps = [it for it in events if "op" in it]
-    counts = Counter(op for op, *_ in {(it["op"], it["urn"], (it["old"] or {}).get("id")) for it in steps})
+    steps = [event for event in events if "op" in event]
+    distinct_steps = {(step["op"], step["urn"], (step["old"] or {}).get("id")) for step in steps}
+    counts = Counter(op for op, *_ in distinct_steps)
     lines = [{"preludeEvent": {}}]
-    for it in events:
-        lines += [{kind: {"metadata": it}} for kind in ("resourcePreEvent", "resOutputsEvent")] if "op" in it else [it]
+    for event in events:
+        if "op" in event:
+            lines += [{kind: {"metadata": event}} for kind in ("resourcePreEvent", "resOutputsEvent")]
+        else:
+            lines.append(event)
     lines.append({"summaryEvent": {"resourceChanges": counts, "result": "succeeded", **summary}})
     return "".join(f"{json.dumps(line)}\n" for line in lines)
 
@@ -101,13 +105,13 @@ def export(*resources, **more):
 
 @dataclass
 class Pulumi:
-    """``answers`` are by the words of a command that tell it from the others: a stdout, or a whole outcome."""
+    """``answers`` maps a subcommand with its distinguishing flags to a stdout or an outcome."""
 
     world: World
     answers: dict = field(default_factory=dict)
     stack: Stack = field(default=Stack("app:dev", "app", "pulumi", name="dev"))
     plan: dict = field(default_factory=dict)
-    asked: dict[str, Command] = field(default_factory=dict)
+    calls: dict[str, Command] = field(default_factory=dict)
     log: list[str] = field(default_factory=list)
 
     @classmethod
@@ -119,10 +123,10 @@ class Pulumi:
 
     def start(self, command):
         flags = {"--refresh", "--diff", *(["--show-secrets"] if command.argv[1] == "stack" else [])}
-        does = " ".join((command.argv[1], *(word for word in command.argv if word in flags)))
-        does += " <secrets>" if command.argv[-1].endswith("/secrets.json") else ""
-        self.asked[does] = command
-        answer = self.answers[does]
+        key = " ".join((command.argv[1], *(word for word in command.argv if word in flags)))
+        key += " <secrets>" if command.argv[-1].endswith("/secrets.json") else ""
+        self.calls[key] = command
+        answer = self.answers[key]
         answer = answer.pop(0) if isinstance(answer, list) else answer
         outcome = Outcome("exited", 0, answer.encode()) if isinstance(answer, str) else answer
         for word in command.argv:
@@ -154,7 +158,7 @@ class Pulumi:
 
     def relay(self, _stack, _channel, text):
         masker = Masker()
-        masker.add(self.world.concealed)
+        masker.add(self.world.masked)
         self.log.append(masker.mask(text))
 
     def job(self, **more):
@@ -186,5 +190,6 @@ def failing(*events, exit_code=1, stderr=""):
 
 def lines(changes):
     return {
-        it.name: (it.op, it.tracking, *it.changed_keys) if it.tracking else (it.op, *it.changed_keys) for it in changes
+        change.name: (change.op, *([change.tracking] if change.tracking else []), *change.changed_keys)
+        for change in changes
     }

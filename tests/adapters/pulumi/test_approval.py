@@ -9,7 +9,7 @@ from sluiceway.adapters.pulumi.output.properties import SIGNATURE, UNKNOWN
 from sluiceway.runs.deploy import Approved, deploy_stack
 from tests.adapters.pulumi.stand_in import (
     KEY,
-    MARKED,
+    MASKED_SECRET,
     ROOT,
     Pulumi,
     create,
@@ -113,7 +113,7 @@ def with_options(op, **options):
     return step(op, state(), state(inputs={"text": "2"}, **options), {"text": "update"})
 
 
-SECRET_STAYS = update({}, {"text": "2", "token": MARKED}, "text")
+SECRET_STAYS = update({}, {"text": "2", "token": MASKED_SECRET}, "text")
 HASHLESS = {SIGNATURE: "c44067f5952c0a294b673a41bacd8c17", "text": "<contents elided>"}
 PROJECT_COUNTS = {
     "an unknown input": ([create(text=UNKNOWN)], {}, True),
@@ -124,10 +124,18 @@ PROJECT_COUNTS = {
     ),
     "an unknown output": ([create(), outputs({"a": 1}, {"a": UNKNOWN})], {}, True),
     "an unknown trigger": ([with_options("update", replacementTrigger=UNKNOWN)], {}, True),
-    "a new secret": ([update({"token": MARKED}, {"token": MARKED})], {"db": {"token": MARKED}}, True),
-    "one that the provider does not name": ([SECRET_STAYS], {"db": {"token": MARKED}}, True),
+    "a new secret": (
+        [update({"token": MASKED_SECRET}, {"token": MASKED_SECRET})],
+        {"db": {"token": MASKED_SECRET}},
+        True,
+    ),
+    "one that the provider does not name": ([SECRET_STAYS], {"db": {"token": MASKED_SECRET}}, True),
     "one that no plan tells of": ([SECRET_STAYS], {}, True),
-    "one that a plan leaves out": ([update({}, {"text": "2", "_key": MARKED}, "text")], {"db": {"text": "2"}}, True),
+    "one that a plan leaves out": (
+        [update({}, {"text": "2", "_key": MASKED_SECRET}, "text")],
+        {"db": {"text": "2"}},
+        True,
+    ),
     "a random name": (named("web-1a2b3c4"), {}, True),
     "an asset without a hash": ([create(code=HASHLESS)], {}, True),
     "a special value of an unknown kind": ([create(code={SIGNATURE: "new"})], {}, True),
@@ -136,7 +144,11 @@ PROJECT_COUNTS = {
     "a dynamic provider": ([step("delete", state(inputs={"__provider": "code"}))], {}, True),
     "a change without keys": ([step("update", state(), state())], {}, True),
     "plain values": ([create(text="1"), outputs({}, {"a": 1})], {}, False),
-    "a secret that stays": ([SECRET_STAYS, outputs({"a": MARKED}, {"a": MARKED})], {"db": {}, "root": {}}, False),
+    "a secret that stays": (
+        [SECRET_STAYS, outputs({"a": MASKED_SECRET}, {"a": MASKED_SECRET})],
+        {"db": {}, "root": {}},
+        False,
+    ),
     "an asset with a hash": ([create(code=asset("a", "1"))], {}, False),
     "a hook that this change does not run": (
         [with_options("update", resourceHooks={"BeforeDelete": ["a"]})],
@@ -165,9 +177,9 @@ def test_hash_covers_project_files_if_the_preview_is_incomplete(pulumi, tmp_path
 
 def test_a_secret_is_sealed_by_its_value_and_not_by_its_ciphertext(pulumi):
     def row(ciphertext, answer):
-        pulumi.plan = plan_of(db={"token": {**MARKED, "ciphertext": ciphertext}})
+        pulumi.plan = plan_of(db={"token": {**MASKED_SECRET, "ciphertext": ciphertext}})
         pulumi.answers["config <secrets>"] = answer
-        return pulumi.row(create(token=MARKED))
+        return pulumi.row(create(token=MASKED_SECRET))
 
     first, same, other = (
         row("a", plaintexts("CANARY")),
@@ -182,7 +194,7 @@ def test_a_secret_is_sealed_by_its_value_and_not_by_its_ciphertext(pulumi):
 
 def test_hash_covers_stack_reference_outputs_if_a_value_is_unknown(pulumi):
     def row(plain, answer):
-        values = {"inputs": {"name": "acme/net/dev"}, "outputs": {"outputs": {"cidr": plain, "key": MARKED}}}
+        values = {"inputs": {"name": "acme/net/dev"}, "outputs": {"outputs": {"cidr": plain, "key": MASKED_SECRET}}}
         reference = {"urn": "urn:pulumi:dev::app::pulumi:pulumi:StackReference::net", "custom": True, **values}
         root = {"urn": ROOT, "outputs": {"cidr": plain, "key": decrypted(answer)}}
         pulumi.answers["stack --show-secrets"] = export(root) if answer else failing()
@@ -192,7 +204,7 @@ def test_hash_covers_stack_reference_outputs_if_a_value_is_unknown(pulumi):
 
     assert len({row.hash for row in rows}) == len(rows)
     assert ["the secrets of net" in str(row.notes) for row in rows] == [False, False, False, True, True]
-    assert pulumi.asked["stack --show-secrets"].argv[-1] == "--stack=acme/net/dev"
+    assert pulumi.calls["stack --show-secrets"].argv[-1] == "--stack=acme/net/dev"
 
 
 @pytest.mark.parametrize(
@@ -234,7 +246,7 @@ def test_file_edited_during_the_prompt_stops_the_deploy(pulumi, tmp_path, name):
 
     row = deploy_stack(pulumi.job(), pulumi.stack, approve=approve)
 
-    assert (row.outcome, "up" in pulumi.asked) == ("moved", False)
+    assert (row.outcome, "up" in pulumi.calls) == ("moved", False)
 
 
 def test_hash_ignores_the_checkout_path(tmp_path):
@@ -250,7 +262,7 @@ def test_seal_key_is_a_provider_id_and_is_masked(pulumi):
     pulumi.answers["stack"] = '{"deployment": {}}'
     without, given = pulumi.row(), pulumi.row(seal_key="k" * 32)
 
-    assert (len({it.hash for it in (first, other, without, given)}), KEY in pulumi.world.concealed) == (4, True)
+    assert (len({it.hash for it in (first, other, without, given)}), KEY in pulumi.world.masked) == (4, True)
     assert ["does not cover values" in str(it.notes) for it in (first, without, given)] == [False, True, False]
 
 
@@ -261,4 +273,4 @@ def test_nondeterministic_program_is_reported(pulumi, third, detail):
 
     row = pulumi.deploy(pulumi.row().hash)
 
-    assert (row.outcome, row.reason and row.reason.detail, "up" in pulumi.asked) == ("moved", detail, False)
+    assert (row.outcome, row.reason and row.reason.detail, "up" in pulumi.calls) == ("moved", detail, False)

@@ -17,7 +17,7 @@ from sluiceway.model.sides import Sensitive
 from sluiceway.model.stacks import AutoDeployRule, Rules, Stack
 from sluiceway.processes import Outcome
 from tests.adapters.pulumi.stand_in import (
-    MARKED,
+    MASKED_SECRET,
     ROOT,
     decrypted,
     export,
@@ -68,7 +68,7 @@ def test_set_fails_before_pulumi_gets_a_wrong_copy(pulumi, content, value, expec
     pulumi.answers["whoami"] = json.dumps({"url": "file://~"})
     failure = adapter.preview(make_workplace(pulumi, settings={"tag": SettingValue(value)}))
     assert expected in failure.reason.text
-    assert "preview" not in pulumi.asked
+    assert "preview" not in pulumi.calls
 
 
 @pytest.mark.parametrize(
@@ -100,7 +100,7 @@ def test_set_does_not_replace_a_config_that_pulumi_cloud_keeps(pulumi):
     pulumi.answers["config"] = failing(stderr="error: config set not supported for remote stack config")
     failure = adapter.preview(make_workplace(pulumi, settings={"tag": SettingValue("1")}))
     assert "Pulumi Cloud keeps the config" in failure.reason.text
-    assert "preview" not in pulumi.asked
+    assert "preview" not in pulumi.calls
 
 
 def test_outputs_come_with_the_key_of_their_state(pulumi):
@@ -110,7 +110,7 @@ def test_outputs_come_with_the_key_of_their_state(pulumi):
 
 
 def test_a_secret_output_that_really_is_null_can_be_read(pulumi):
-    pulumi.answers["stack"] = export({"urn": ROOT, "outputs": {"key": MARKED}})
+    pulumi.answers["stack"] = export({"urn": ROOT, "outputs": {"key": MASKED_SECRET}})
     pulumi.answers["stack --show-secrets"] = export({"urn": ROOT, "outputs": {"key": decrypted(None)}})
     pulumi.answers["config <secrets>"] = plaintexts(None)
     assert adapter.read_outputs(make_workplace(pulumi)).values == {"key": Output(None, is_secret=True)}
@@ -168,7 +168,7 @@ def test_only_a_property_that_the_code_does_not_set_is_computed(pulumi):
 def test_a_destroy_stops_if_anything_in_the_state_has_changed(pulumi):
     pulumi.stack = replace(pulumi.stack, destroy=True)
     pulumi.answers["stack"] = [export(state(retainOnDelete=True)), export(state())]
-    assert (pulumi.deploy().outcome, "destroy" in pulumi.asked) == ("moved", False)
+    assert (pulumi.deploy().outcome, "destroy" in pulumi.calls) == ("moved", False)
 
 
 @pytest.mark.parametrize(
@@ -214,7 +214,7 @@ def test_protections_are_proposed_for_the_providers_in_use(pulumi, file, content
 
 
 def test_a_key_that_is_an_unmarked_copy_of_a_secret_is_cut_from_its_path(pulumi):
-    old = state(inputs={"token": MARKED, "labels": {}}, outputs={"token": "hunter22"})
-    new = state(inputs={"token": MARKED, "labels": {"hunter22": ["a"]}})
+    old = state(inputs={"token": MASKED_SECRET, "labels": {}}, outputs={"token": "hunter22"})
+    new = state(inputs={"token": MASKED_SECRET, "labels": {"hunter22": ["a"]}})
     (change,) = pulumi.row(step("update", old, new, {"labels.hunter22[0]": "add"})).changes
     assert change.changed_keys == ("labels",)

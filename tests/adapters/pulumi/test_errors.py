@@ -8,7 +8,7 @@ from typing import get_args
 from sluiceway.adapters.pulumi import errors
 from sluiceway.model.reasons import Detail
 from sluiceway.processes import Outcome
-from tests.adapters.pulumi.stand_in import failing, said, urn
+from tests.adapters.pulumi.stand_in import diagnostic, failing, urn
 
 PRINTED = Path(__file__).with_name("printed")
 EXPECTED = {
@@ -29,13 +29,13 @@ POLICY = {"policyName": "no-public", "message": "CANARY", "enforcementLevel": "m
 WORDED = [
     (failing(stderr="error: [409] Conflict: Another update is currently in progress."), "lock-held"),
     (failing(stderr="error: could not validate 'Pulumi.yaml': CANARY"), "program-error"),
-    (failing(said("It looks like the Pulumi SDK has not been installed. CANARY")), "packages-missing"),
-    (failing(said("ModuleNotFoundError: No module named 'pulumi_aws'", "info#err")), "packages-missing"),
-    (failing(said("failed to load plugin CANARY", about=urn("db"))), "plugin-missing"),
+    (failing(diagnostic("It looks like the Pulumi SDK has not been installed. CANARY")), "packages-missing"),
+    (failing(diagnostic("ModuleNotFoundError: No module named 'pulumi_aws'", "info#err")), "packages-missing"),
+    (failing(diagnostic("failed to load plugin CANARY", about=urn("db"))), "plugin-missing"),
     (failing({"policyEvent": POLICY}), "condition-failed"),
-    (failing(said("Preview failed: resource 'CANARY' does not exist", about=urn("db"))), "import-missing"),
-    (failing(said('unable to replace resource "x"\nas it is currently marked for protection.')), "protected"),
-    (failing(said("error: incorrect passphrase CANARY", "info#err")), "program-error"),
+    (failing(diagnostic("Preview failed: resource 'CANARY' does not exist", about=urn("db"))), "import-missing"),
+    (failing(diagnostic('unable to replace resource "x"\nas it is currently marked for protection.')), "protected"),
+    (failing(diagnostic("error: incorrect passphrase CANARY", "info#err")), "program-error"),
     (failing(stderr="CANARY"), None),
 ]
 
@@ -60,9 +60,9 @@ def test_reason_never_quotes_the_output(pulumi):
 
 
 def test_provider_failure_in_a_drift_check_advises_refreshing_credentials(pulumi):
-    pulumi.answers["refresh"] = failing(said("Preview failed: expired", about=urn("db")))
+    pulumi.answers["refresh"] = failing(diagnostic("Preview failed: expired", about=urn("db")))
 
-    reason = pulumi.row(said("", "debug"), drift=True).drift_reason
+    reason = pulumi.row(diagnostic("", "debug"), drift=True).drift_reason
 
     assert (reason.names, "PULUMI_RUN_PROGRAM" in reason.next_step) == ({"object": urn("db")}, True)
 

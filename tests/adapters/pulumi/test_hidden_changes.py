@@ -13,7 +13,7 @@ from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
 from sluiceway.adapters.pulumi.preview import OPTIONS_MISSING_NOTE
 from sluiceway.processes.protocol import APPENDED_FILE_MARKER
 from tests.adapters.pulumi.stand_in import (
-    MARKED,
+    MASKED_SECRET,
     PROVIDER,
     ROOT,
     create,
@@ -30,7 +30,7 @@ from tests.adapters.pulumi.stand_in import (
     step,
     urn,
 )
-from tests.strategies import dice_itself, for_all
+from tests.strategies import for_all, random_generator
 
 OPTIONS = {
     "additionalSecretOutputs": {"additionalSecretOutputs": ["text"]},
@@ -91,7 +91,9 @@ def test_a_delete_names_the_hooks_that_the_state_has(pulumi):
     assert pulumi.row(step("delete", state())).notes[0].endswith("db: the deploy runs its hooks (beforeDelete)")
 
 
-@pytest.mark.parametrize(("stored", "changes"), [(None, {"app-dev": ("update", "replacementTrigger")}), (MARKED, {})])
+@pytest.mark.parametrize(
+    ("stored", "changes"), [(None, {"app-dev": ("update", "replacementTrigger")}), (MASKED_SECRET, {})]
+)
 def test_a_secret_trigger_that_crashes_pulumi_is_previewed_without_options(pulumi, stored, changes):
     pulumi.answers["stack"] = export(state(replacementTrigger=stored))
     crash = failing(exit_code=2, stderr=f"{SECRET_TRIGGER_PANIC}\n\ngoroutine 41")
@@ -115,19 +117,19 @@ def test_a_default_provider_changes_only_by_what_the_config_files_set(pulumi, tm
     assert (changes("role", "session"), changes("session", "version")) == ({"default": ("update", "role")}, {})
 
 
-WHOLE = {"token": MARKED, EXPORTED_RESOURCE_KEY: True}
+WHOLE = {"token": MASKED_SECRET, EXPORTED_RESOURCE_KEY: True}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("new", "plaintext", "stored", "changes"),
     [
-        (MARKED, "new", None, True),
+        (MASKED_SECRET, "new", None, True),
         (WHOLE, "new", {"token": decrypted("old")}, True),
         (WHOLE, "old", {"token": decrypted("old")}, False),
-        (WHOLE, {"a": {**MARKED, "ciphertext": '"old"'}}, {"token": decrypted({"a": decrypted("old")})}, False),
-        (MARKED, {"id": "a", EXPORTED_RESOURCE_KEY: True}, decrypted({"id": "a"}), False),
-        (MARKED, UNKNOWN, decrypted("old"), False),
+        (WHOLE, {"a": {**MASKED_SECRET, "ciphertext": '"old"'}}, {"token": decrypted({"a": decrypted("old")})}, False),
+        (MASKED_SECRET, {"id": "a", EXPORTED_RESOURCE_KEY: True}, decrypted({"id": "a"}), False),
+        (MASKED_SECRET, UNKNOWN, decrypted("old"), False),
         (WHOLE, None, {"token": decrypted("old")}, True),
         (WHOLE, "old", None, True),
     ],
@@ -138,7 +140,7 @@ def test_a_secret_output_is_compared_by_its_value_and_changes_if_that_fails(pulu
     pulumi.answers["stack --show-secrets"] = export({"urn": ROOT, "outputs": {"db": stored}}) if stored else failing()
     old = {key: value for key, value in new.items() if key != EXPORTED_RESOURCE_KEY}
 
-    row = pulumi.row(outputs({"db": old, "same": MARKED}, {"db": new, "same": MARKED}))
+    row = pulumi.row(outputs({"db": old, "same": MASKED_SECRET}, {"db": new, "same": MASKED_SECRET}))
 
     assert lines(row.changes) == ({"app-dev": ("update", "outputs.db")} if changes else {})
 
@@ -149,11 +151,11 @@ def test_a_document_that_lacks_a_resource_fails_the_preview(document):
         ResourceOptions({}, document, EventStream.parse(printed(create()).encode(), "").finished)
 
 
-@for_all(dice_itself, examples=100)
-def test_no_part_of_a_document_is_taken_for_an_event_or_a_message(dice):
-    document = json.dumps({"steps": [{"inputs": {"text": "CANARY"}}]}, indent=dice.choice([4, 4, 2, None])).encode()
-    printed_part = dice.choice([b"", b"Installing {plugin}\n", b"no line break"]) + document
-    stdout = APPENDED_FILE_MARKER.join([printed_part[: dice.randrange(2 * len(printed_part))], b"events", b"plan"])
+@for_all(random_generator, examples=100)
+def test_no_part_of_a_document_is_taken_for_an_event_or_a_message(rng):
+    document = json.dumps({"steps": [{"inputs": {"text": "CANARY"}}]}, indent=rng.choice([4, 4, 2, None])).encode()
+    printed_part = rng.choice([b"", b"Installing {plugin}\n", b"no line break"]) + document
+    stdout = APPENDED_FILE_MARKER.join([printed_part[: rng.randrange(2 * len(printed_part))], b"events", b"plan"])
 
     printout = Printout.split(stdout)
 

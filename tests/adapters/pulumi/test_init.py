@@ -11,13 +11,13 @@ from sluiceway.config.discovery import discover
 from tests.adapters.kubectl.test_proposals import app
 from tests.adapters.opentofu.test_init import Initialised
 from tests.commands.test_init import begun
-from tests.fakes import lay_out, pulumi_project
+from tests.fakes import pulumi_project, write_files
 
 
 def test_stacks_get_an_entry_samples_are_ignored_and_nothing_is_said_of_kubernetes(tmp_path):
     for path in ("infra", "examples", "examples/[a]", "tests/one"):
-        lay_out(tmp_path, pulumi_project(path, "dev", "1.10"))
-    lay_out(tmp_path, pulumi_project("bare"))
+        write_files(tmp_path, pulumi_project(path, "dev", "1.10"))
+    write_files(tmp_path, pulumi_project("bare"))
     assert begun(tmp_path) == {"infra": "pulumi"}
     assert [(it.id, it.origin) for it in discover(tmp_path).stacks] == [("infra:1.10", "entry"), ("infra:dev", "entry")]
     text = (tmp_path / "sluiceway.yaml").read_text()
@@ -31,7 +31,7 @@ def test_stacks_get_an_entry_samples_are_ignored_and_nothing_is_said_of_kubernet
 
 
 def test_manifests_inside_a_project_get_a_warning(tmp_path):
-    lay_out(tmp_path, pulumi_project("infra", "dev") | {"infra/k8s/b.yaml": app("b")})
+    write_files(tmp_path, pulumi_project("infra", "dev") | {"infra/k8s/b.yaml": app("b")})
     assert begun(tmp_path) == {"infra": "pulumi", "infra/k8s": "kubectl"}
     assert "# Is inside infra, and pulumi may deploy it from there" in (tmp_path / "sluiceway.yaml").read_text()
 
@@ -45,7 +45,7 @@ def test_projects_without_stack_files_get_pulumis_login_and_no_kubeconfig(tmp_pa
 
 
 def test_manifests_outside_a_project_without_stack_files_are_a_stack(tmp_path):
-    lay_out(tmp_path, pulumi_project("infra") | {"k8s/b.yaml": app("b")})
+    write_files(tmp_path, pulumi_project("infra") | {"k8s/b.yaml": app("b")})
     assert begun(tmp_path) == {"k8s": "kubectl"}
 
 
@@ -64,7 +64,9 @@ def test_manifests_outside_a_project_without_stack_files_are_a_stack(tmp_path):
 )
 def test_a_language_is_set_up_once_and_each_project_installed(tmp_path, runtime, beside, expected):
     paths = ["a", "${{ b }}"]
-    lay_out(tmp_path, {f"{path}/Pulumi.yaml": f"name: a\nruntime: {runtime}" for path in paths} | {beside or "x": ""})
+    write_files(
+        tmp_path, {f"{path}/Pulumi.yaml": f"name: a\nruntime: {runtime}" for path in paths} | {beside or "x": ""}
+    )
     steps = yaml.safe_load(build_job_steps(tmp_path, [*paths, "a"]).install)
     names = [it.get("run") or it["uses"].partition("@")[0] for it in steps]
     assert names == ["pulumi/actions", *expected, "pulumi install", "pulumi install"]

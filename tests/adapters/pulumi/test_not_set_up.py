@@ -3,7 +3,7 @@
 import pytest
 
 from sluiceway.cli import run
-from tests.fakes import lay_out, pulumi_project
+from tests.fakes import pulumi_project, write_files
 
 NO_LOGIN = "error: PULUMI_ACCESS_TOKEN must be set for login during non-interactive CLI sessions"
 
@@ -19,7 +19,7 @@ NO_LOGIN = "error: PULUMI_ACCESS_TOKEN must be set for login during non-interact
     ],
 )
 def test_only_what_is_not_set_up_is_skipped(tmp_path, monkeypatch, capsys, version, error, code, words):  # noqa: PLR0913, PLR0917 - a table
-    lay_out(tmp_path, pulumi_project("repo", "dev"))
+    write_files(tmp_path, pulumi_project("repo", "dev"))
     if version:
         script = f'#!/bin/sh\n[ "$1" = version ] && echo {version} && exit\necho "{error}" >&2\nexit 1\n'
         (tmp_path / "pulumi").write_text(script)

@@ -5,7 +5,7 @@ import pytest
 
 from sluiceway.adapters.pulumi.project import discovery, external_paths, project_file
 from sluiceway.model.stacks import Stack
-from tests.fakes import lay_out, pulumi_project
+from tests.fakes import pulumi_project, write_files
 from tests.strategies import HOSTILE
 
 
@@ -19,25 +19,27 @@ def told(root, name="dev"):
 
 def test_each_stack_file_is_a_stack_and_nothing_else_is(tmp_path):
     others = ("Pulumi.dev.yaml.example", "pulumi.low.yaml", "PulumiPolicy.yaml", "Pulumi..yaml", "Pulumi.dir.yaml/x")
-    lay_out(tmp_path, pulumi_project(".", "dev", "eu.prod", "-x_1", "a" * 100) | dict.fromkeys(others, ""))
+    write_files(tmp_path, pulumi_project(".", "dev", "eu.prod", "-x_1", "a" * 100) | dict.fromkeys(others, ""))
     os.mkfifo(tmp_path / "Pulumi.pipe.yaml")
     assert seen(tmp_path) == ["-x_1", "a" * 100, "dev", "eu.prod"]
 
 
 def test_the_settings_of_pulumi_deployments_are_no_stack(tmp_path):
-    lay_out(tmp_path, pulumi_project(".", "dev", "to.deploy") | {"Pulumi.dev.deploy.yaml": "settings: {}\n"})
+    write_files(tmp_path, pulumi_project(".", "dev", "to.deploy") | {"Pulumi.dev.deploy.yaml": "settings: {}\n"})
     assert seen(tmp_path) == ["dev", "to.deploy"]
 
 
 @pytest.mark.parametrize("name", ["a" * 101, "my stack", "é", "a\nb", "${STACK}"])
 def test_a_name_that_pulumi_refuses_is_no_stack(tmp_path, name):
-    lay_out(tmp_path, pulumi_project(".", name))
+    write_files(tmp_path, pulumi_project(".", name))
     ((file, problem),) = seen(tmp_path)
     assert (file, "1 to 100 letters" in problem) == (f"Pulumi.{name}.yaml", True)
 
 
 def test_first_project_file_decides_the_extension(tmp_path):
-    lay_out(tmp_path, pulumi_project(".", "dev", "prod") | {"Pulumi.json": '{"name": "a"}', "Pulumi.dev.json": "{}"})
+    write_files(
+        tmp_path, pulumi_project(".", "dev", "prod") | {"Pulumi.json": '{"name": "a"}', "Pulumi.dev.json": "{}"}
+    )
     said = "is not read by Pulumi, which uses the extension of Pulumi.json and reads"
     assert seen(tmp_path) == [
         "dev",
@@ -57,13 +59,13 @@ def test_first_project_file_decides_the_extension(tmp_path):
     ],
 )
 def test_stack_files_are_read_from_stack_config_dir(tmp_path, more):
-    lay_out(tmp_path, pulumi_project(".", "beside", more=more) | {"cfg/Pulumi.dev.yaml": ""})
+    write_files(tmp_path, pulumi_project(".", "beside", more=more) | {"cfg/Pulumi.dev.yaml": ""})
     assert (seen(tmp_path), told(tmp_path)) == (["dev"], [])
 
 
 def test_nothing_outside_of_the_checkout_is_a_stack(tmp_path):
-    lay_out(tmp_path, pulumi_project("other", "dev") | pulumi_project("repo/a", more="stackConfigDir: ../../other"))
-    lay_out(tmp_path, pulumi_project("repo/b") | {"repo/c/Pulumi.dev.yaml": ""})
+    write_files(tmp_path, pulumi_project("other", "dev") | pulumi_project("repo/a", more="stackConfigDir: ../../other"))
+    write_files(tmp_path, pulumi_project("repo/b") | {"repo/c/Pulumi.dev.yaml": ""})
     (tmp_path / "repo/b/Pulumi.dev.yaml").symlink_to(tmp_path / "other/Pulumi.dev.yaml")
     (tmp_path / "repo/c/Pulumi.yaml").symlink_to(tmp_path / "other/Pulumi.yaml")
     files = [file for path in "abc" for file, _ in seen(tmp_path / "repo", path)]
@@ -82,7 +84,7 @@ def test_nothing_outside_of_the_checkout_is_a_stack(tmp_path):
     ],
 )
 def test_project_file_is_read_in_any_encoding(tmp_path, file, content):
-    lay_out(tmp_path, {file: content})
+    write_files(tmp_path, {file: content})
     project = project_file.read_project(tmp_path)
     assert (project.error, project.runtime) == (None, "go")
 
@@ -102,14 +104,14 @@ def test_project_file_is_read_in_any_encoding(tmp_path, file, content):
     ids=range(8),
 )
 def test_a_broken_project_file_is_named_and_never_quoted(tmp_path, file, content, line, problem):
-    lay_out(tmp_path, {f"Pulumi.{file}": content, f"Pulumi.dev.{file}": ""})
+    write_files(tmp_path, {f"Pulumi.{file}": content, f"Pulumi.dev.{file}": ""})
     ((named, at, said),) = told(tmp_path)
     assert (named, at, said[: len(problem)], "CANARY" in said) == (f"Pulumi.{file}", line, problem, False)
 
 
 def test_unknown_stack_name_lists_the_existing_stacks(tmp_path):
     assert told(tmp_path) == [(None, 0, ". has no Pulumi.yaml: name the directory of a project")]
-    lay_out(tmp_path, pulumi_project(".", "dev", "prod"))
+    write_files(tmp_path, pulumi_project(".", "dev", "prod"))
     assert [told(tmp_path, name)[0][2] for name in (None, "qa")] == [
         "is required: the name of Pulumi's stack. The project has: dev, prod",
         "there is no Pulumi.qa.yaml: correct the name, or commit that file. The project has: dev, prod",
@@ -125,7 +127,7 @@ plugins:
   analyzers: [{name: d, path: ../../above}]
 packages: {aws: aws@7.0.0, own: ../own, other: {source: ../other}}
 """
-    lay_out(tmp_path, pulumi_project("infra", more=more) | {"src/main.py": ""})
+    write_files(tmp_path, pulumi_project("infra", more=more) | {"src/main.py": ""})
     globs = external_paths.find_external_globs(Stack("id", "infra", "pulumi", name="dev"), tmp_path)
     assert [glob for glob in globs if not glob.endswith("/**")] == [
         *("../above", "config/Pulumi.dev.yaml", "other", "own", "provider", "src", "src/main.py")
@@ -134,7 +136,7 @@ packages: {aws: aws@7.0.0, own: ../own, other: {source: ../other}}
 
 
 def test_broken_link_among_the_sources_is_skipped(tmp_path):
-    lay_out(tmp_path, pulumi_project("infra") | {"infra/main.py": "open('../data.txt')", "data.txt": ""})
+    write_files(tmp_path, pulumi_project("infra") | {"infra/main.py": "open('../data.txt')", "data.txt": ""})
     (tmp_path / "infra/gone.py").symlink_to("nowhere")
     assert external_paths.find_external_globs(Stack("id", "infra", "pulumi", name="dev"), tmp_path)[0] == "data.txt"
 
@@ -153,7 +155,7 @@ def test_arbitrary_project_files_do_not_raise(tmp_path, count):
 
 
 def holds(tmp_path, value):
-    lay_out(tmp_path, {"Pulumi.yaml": value.encode("utf-8", "surrogatepass"), "Pulumi.dev.yaml": ""})
+    write_files(tmp_path, {"Pulumi.yaml": value.encode("utf-8", "surrogatepass"), "Pulumi.dev.yaml": ""})
     stack = Stack("id", ".", "pulumi", name="dev")
     assert discovery.find_stacks(".", tmp_path)
     assert all(it.problem for it in discovery.check_stack(stack, tmp_path))

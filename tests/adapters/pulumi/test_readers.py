@@ -7,35 +7,35 @@ import yaml
 
 from sluiceway.adapters.pulumi.seal.path_mentions import Mention, mentions_in_source, mentions_in_yaml
 from sluiceway.adapters.pulumi.seal.yaml_digest import digest_yaml
-from tests.strategies import HOSTILE, dice_itself, for_all, for_each
+from tests.strategies import HOSTILE, for_all, for_each, random_generator
 
 SCALARS = (1, "1", 1.5, "1.5", True, "true", None, "null", "", "a", "b", "a\nb", "a b", "./${a}", "${a}", "# c")
 
 
-def tree(dice, depth=2):
-    if depth == 0 or dice.random() < 0.3:
-        return dice.choice(SCALARS)
-    children = [tree(dice, depth - 1) for _ in range(dice.randrange(3))]
-    return children if dice.random() < 0.5 else dict(zip(dice.sample("xyz", len(children)), children, strict=True))
+def tree(rng, depth=2):
+    if depth == 0 or rng.random() < 0.3:
+        return rng.choice(SCALARS)
+    children = [tree(rng, depth - 1) for _ in range(rng.randrange(3))]
+    return children if rng.random() < 0.5 else dict(zip(rng.sample("xyz", len(children)), children, strict=True))
 
 
-def written(dice, value):
+def written(rng, value):
     layout = {
-        "default_flow_style": dice.random() < 0.5,
-        "sort_keys": dice.random() < 0.5,
-        "indent": dice.choice([2, 4]),
+        "default_flow_style": rng.random() < 0.5,
+        "sort_keys": rng.random() < 0.5,
+        "indent": rng.choice([2, 4]),
     }
-    text = yaml.safe_dump({"description": dice.random(), "variables": value}, width=dice.choice([8, 80]), **layout)
-    return f"# {dice.random()}\n{text}".replace("\n", dice.choice(["\n", "\r\n"])).encode()
+    text = yaml.safe_dump({"description": rng.random(), "variables": value}, width=rng.choice([8, 80]), **layout)
+    return f"# {rng.random()}\n{text}".replace("\n", rng.choice(["\n", "\r\n"])).encode()
 
 
-@for_all(dice_itself, examples=200)
-def test_yaml_digests_are_equal_only_for_equal_content(dice):
-    first = tree(dice)
-    second = first if dice.random() < 0.3 else tree(dice)
+@for_all(random_generator, examples=200)
+def test_yaml_digests_are_equal_only_for_equal_content(rng):
+    first = tree(rng)
+    second = first if rng.random() < 0.3 else tree(rng)
     say_the_same = yaml.safe_dump(first) == yaml.safe_dump(second)
 
-    assert (digest_yaml(written(dice, first)) == digest_yaml(written(dice, second))) == say_the_same
+    assert (digest_yaml(written(rng, first)) == digest_yaml(written(rng, second))) == say_the_same
 
 
 @for_each(
@@ -71,10 +71,10 @@ def test_aliases_and_long_lines_take_linear_time():
     assert time.process_time() - began < 5
 
 
-@for_all(dice_itself, examples=200)
-def test_a_quoted_path_is_found_whatever_surrounds_it(dice):
+@for_all(random_generator, examples=200)
+def test_a_quoted_path_is_found_whatever_surrounds_it(rng):
     pieces = (*HOSTILE, "'", '"', "`", "\\", "#", "//", "\n", '"""', "/*", "open(")
-    before, after = ("".join(dice.choices(pieces, k=dice.randrange(6))) for _ in range(2))
-    quote, path = dice.choice("'\"`"), dice.choice(["role.txt", "../a b/c", ".env", "data/{name}.json"])
+    before, after = ("".join(rng.choices(pieces, k=rng.randrange(6))) for _ in range(2))
+    quote, path = rng.choice("'\"`"), rng.choice(["role.txt", "../a b/c", ".env", "data/{name}.json"])
 
     assert Mention(path, "path") in set(mentions_in_source(f"{before}{quote}{path}{quote}{after}"))

@@ -13,7 +13,7 @@ from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
 from sluiceway.adapters.pulumi.output.secrets import Secrets
 from sluiceway.model.paths import write_path
 from tests.adapters.pulumi.stand_in import (
-    MARKED,
+    MASKED_SECRET,
     PROVIDER,
     ROOT,
     create,
@@ -27,7 +27,7 @@ from tests.adapters.pulumi.stand_in import (
     update,
     urn,
 )
-from tests.strategies import HOSTILE, dice_itself, for_all, for_each
+from tests.strategies import HOSTILE, for_all, for_each, random_generator
 
 OLD = state(id="db-0", delete=True)
 
@@ -69,8 +69,8 @@ def same(old=None, **new):
         ([same(provider=f"{PROVIDER.replace('default', 'mine')}::id")], {"db": ("update", "provider")}),
         ([same({"protect": True}, parent=urn("desk"))], {"db": ("update", "parent", "protect")}),
         ([step("update", state(protect=True), state(), diffs=["text"])], {"db": ("update", "protect", "text")}),
-        ([same({"inputs": {"text": "x"}}, inputs={"text": MARKED})], {"db": ("update", "text")}),
-        ([same({"inputs": {"map": MARKED}}, inputs={"map": {"CANARY": MARKED}})], {}),
+        ([same({"inputs": {"text": "x"}}, inputs={"text": MASKED_SECRET})], {"db": ("update", "text")}),
+        ([same({"inputs": {"map": MASKED_SECRET}}, inputs={"map": {"CANARY": MASKED_SECRET}})], {}),
         ([update({}, {}, "__defaults[0]", "text")], {"db": ("update", "text")}),
         ([update({}, {}, "__meta")], {"db": ("update", "__meta")}),
         ([step("update", state(inputs={"a": {"b": 1}}), state(inputs={"a": {"b": 2}}))], {"db": ("update", "a")}),
@@ -78,7 +78,7 @@ def same(old=None, **new):
         ([outputs({"a": 1, "b": [1]}, {"a": UNKNOWN, "b": [UNKNOWN], "c": None})], {}),
         ([outputs({"a": {"id": "x"}}, {"a": {"id": "x", EXPORTED_RESOURCE_KEY: True}})], {}),
         (
-            [outputs({"a": 1, "b": "x", "c": 1}, {"a": "1", "b": MARKED, "d.e": UNKNOWN})],
+            [outputs({"a": 1, "b": "x", "c": 1}, {"a": "1", "b": MASKED_SECRET, "d.e": UNKNOWN})],
             {"app-dev": ("update", "outputs.a", "outputs.b", "outputs.c", 'outputs["d.e"]')},
         ),
     ]
@@ -88,13 +88,13 @@ def test_the_steps_of_a_resource_are_one_change(steps, expected):
 
 
 def test_secret_mark_dropped_only_by_the_refresh_is_not_a_change():
-    marked, plain = state(inputs={"text": MARKED}), state(inputs={"text": "CANARY"})
+    marked, plain = state(inputs={"text": MASKED_SECRET}), state(inputs={"text": "CANARY"})
 
     assert changes(step("refresh", marked, plain), step("same", plain, marked)) == []
 
 
 def test_output_that_becomes_secret_is_detected_from_the_prior_state():
-    plain, marked = state(outputs={"length": 1}), state(outputs={"length": MARKED})
+    plain, marked = state(outputs={"length": 1}), state(outputs={"length": MASKED_SECRET})
     begins = {"resourcePreEvent": {"metadata": step("same", plain, plain)}}
     ends = {"resOutputsEvent": {"metadata": step("same", marked, marked)}}
 
@@ -114,12 +114,12 @@ def test_replace_keys_come_from_the_step_without_a_detailed_diff():
     [
         ('options.["a.b"]', {"options": {"a.b": 1}}, 'options["a.b"]'),
         ('labels["a.[b"].c', {}, 'labels["a.[b"].c'),
-        ("labels.a.b", {"labels": {"a.b": 1}, "token": MARKED}, "labels.a.b"),
-        ("labels.CANARY", {"labels": MARKED}, "labels"),
-        ('["labels"]["CANARY"]', {"labels": MARKED}, '["labels"]'),
-        ("list[0].CANARY[1]", {"list": [MARKED]}, "list[0]"),
-        ("labels.a.b.CANARY", {"labels": {"a.b": MARKED}}, "labels"),
-        ("labels[CANARY]", {"labels": MARKED}, "labels"),
+        ("labels.a.b", {"labels": {"a.b": 1}, "token": MASKED_SECRET}, "labels.a.b"),
+        ("labels.CANARY", {"labels": MASKED_SECRET}, "labels"),
+        ('["labels"]["CANARY"]', {"labels": MASKED_SECRET}, '["labels"]'),
+        ("list[0].CANARY[1]", {"list": [MASKED_SECRET]}, "list[0]"),
+        ("labels.a.b.CANARY", {"labels": {"a.b": MASKED_SECRET}}, "labels"),
+        ("labels[CANARY]", {"labels": MASKED_SECRET}, "labels"),
         ('labels["of-CANARY-config"]', {"labels": {"of-CANARY-config": 1}}, "labels"),
     ]
 )
@@ -129,12 +129,12 @@ def test_path_comes_from_the_provider_and_ends_at_a_secret(written, tree, expect
 
 
 def test_a_value_is_shown_only_if_it_is_known_and_no_copy_of_a_secret():
-    unmarked = step("refresh", state("other", {"token": MARKED}), state("other", {"token": "CANARY-read-back"}))
+    unmarked = step("refresh", state("other", {"token": MASKED_SECRET}), state("other", {"token": "CANARY-read-back"}))
     new = {
         "open": 2,
         "unknown": UNKNOWN,
         "filtered": "user:[secret]@host",
-        "marked": MARKED,
+        "marked": MASKED_SECRET,
         "copy": "is CANARY-read-back",
         "config": "CANARY-config",
     }
@@ -144,16 +144,16 @@ def test_a_value_is_shown_only_if_it_is_known_and_no_copy_of_a_secret():
     assert [(it.path, it.old, it.new) for it in change.values] == [("open", "old", "2")]
 
 
-@for_all(dice_itself)
-def test_nothing_below_a_secret_mark_is_shown(dice):
-    path = tuple(dice.choice([0, "a", "b.c", 'd"e', "f[0]", *HOSTILE[:8]]) for _ in range(dice.randint(0, 3)))
-    plain, marked = {"CANARY-key": "CANARY"}, MARKED
+@for_all(random_generator)
+def test_nothing_below_a_secret_mark_is_shown(rng):
+    path = tuple(rng.choice([0, "a", "b.c", 'd"e', "f[0]", *HOSTILE[:8]]) for _ in range(rng.randint(0, 3)))
+    plain, marked = {"CANARY-key": "CANARY"}, MASKED_SECRET
     for key in reversed(("top", *path)):
         plain, marked = ([it] if key == 0 else {key: it} for it in (plain, marked))
     below = ("top", *path, "CANARY-key")
-    written = dice.choice([write_path(below), write_path(below).replace("[", ".["), ".".join(map(str, below))])
+    written = rng.choice([write_path(below), write_path(below).replace("[", ".["), ".".join(map(str, below))])
     sides = [state(inputs=plain), state(inputs=plain)]
-    dice.choice(sides)[dice.choice(["inputs", "outputs"])] = marked
+    rng.choice(sides)[rng.choice(["inputs", "outputs"])] = marked
 
     (change,) = changes(step("update", *sides, {written: "update"}))
 
@@ -186,15 +186,16 @@ def test_incomplete_preview_is_refused(text, expected):
     assert (expected in caught.value.reason.text, "CANARY" in caught.value.reason.text) == (True, False)
 
 
-@for_all(dice_itself, examples=60)
-def test_arbitrarily_malformed_event_is_parsed_or_refused(dice):
+@for_all(random_generator, examples=60)
+def test_arbitrarily_malformed_event_is_parsed_or_refused(rng):
     events = [
-        json.loads(it) for it in printed(*replacement(), update({"a": MARKED}, {"a": [1]}, name="b")).splitlines()
+        json.loads(it)
+        for it in printed(*replacement(), update({"a": MASKED_SECRET}, {"a": [1]}, name="b")).splitlines()
     ]
-    node = dice.choice(events)
-    while isinstance(node[key := dice.choice(list(node))], dict) and node[key] and dice.random() < 0.85:
+    node = rng.choice(events)
+    while isinstance(node[key := rng.choice(list(node))], dict) and node[key] and rng.random() < 0.85:
         node = node[key]
-    node[key] = dice.choice([None, 1, True, "", "x", [], [[]], {}, {"": None}, MARKED])
+    node[key] = rng.choice([None, 1, True, "", "x", [], [[]], {}, {"": None}, MASKED_SECRET])
     try:
         found = read("\n".join(map(json.dumps, events)))
     except UnreadableOutput:

@@ -11,10 +11,11 @@ from sluiceway.processes import Outcome
 from sluiceway.processes.environment import command_environment
 from sluiceway.runs.preview import preview_stack
 from tests.adapters.pulumi.stand_in import (
-    MARKED,
+    MASKED_SECRET,
     ROOT,
     create,
     decrypted,
+    diagnostic,
     export,
     failing,
     lines,
@@ -22,7 +23,6 @@ from tests.adapters.pulumi.stand_in import (
     plan_of,
     printed,
     replacement,
-    said,
     state,
     step,
     update,
@@ -46,10 +46,10 @@ def test_no_command_takes_a_flag_from_the_environment_and_no_plan_stays(pulumi, 
     assert deployed(pulumi, [DB], printed(DB)).done == (f"applied {urn('db')}",)
 
     job = {"PULUMI_OPTION_TARGET": "x", "PULUMI_ENABLE_STREAMING_JSON_PREVIEW": "0", "PULUMI_RUN_PROGRAM": "true"}
-    for name, command in pulumi.asked.items():
+    for name, command in pulumi.calls.items():
         given = command_environment(job, command)
         assert [given.get(key) for key in job] == [None, "false" if name == "preview" else "true", "true"]
-    assert (list(pulumi.asked), list(tmp_path.rglob("plan*"))) == (["version", "preview", "config", "stack", "up"], [])
+    assert (list(pulumi.calls), list(tmp_path.rglob("plan*"))) == (["version", "preview", "config", "stack", "up"], [])
 
 
 def test_the_version_is_asked_once_in_a_job(pulumi):
@@ -88,7 +88,7 @@ def test_repair_shows_changes_beyond_reverting_drift(pulumi):
     assert (row.state, lines(row.changes)) == ("drift", {"user": ("replace", "shelf")})
     assert lines(row.drift) == {"db": ("delete",), "app": ("update", "text")}
     assert pulumi.deploy(row.hash, repair=True).outcome == "deployed"
-    assert pulumi.asked["up --refresh"].argv[-1].endswith("/plan-drift")
+    assert pulumi.calls["up --refresh"].argv[-1].endswith("/plan-drift")
 
     pulumi.answers["preview --refresh"] = printed(create(text="another"), APP, *replacement("user"))
     assert pulumi.deploy(row.hash, repair=True).outcome == "moved"
@@ -97,9 +97,9 @@ def test_repair_shows_changes_beyond_reverting_drift(pulumi):
 def test_drift_path_ends_at_a_secret_that_only_the_program_marks(pulumi):
     old, new = ({"labels": {"CANARY": value}} for value in "12")
     pulumi.answers["refresh"] = printed(update(old, new, "labels.CANARY"))
-    pulumi.answers["preview --refresh"] = printed(update(new, {"labels": MARKED}, "labels.CANARY"))
+    pulumi.answers["preview --refresh"] = printed(update(new, {"labels": MASKED_SECRET}, "labels.CANARY"))
 
-    row = pulumi.row(step("same", state(inputs=old), state(inputs={"labels": MARKED})), drift=True)
+    row = pulumi.row(step("same", state(inputs=old), state(inputs={"labels": MASKED_SECRET})), drift=True)
 
     assert (lines(row.drift), "CANARY" in repr(row)) == ({"db": ("update", "labels")}, False)
 
@@ -116,17 +116,17 @@ def test_object_recreated_after_the_preview_is_not_deleted(pulumi):
 
     row = deployed(pulumi, [step("delete", state())], "")
 
-    assert (row.outcome, row.reason.detail, "up" in pulumi.asked) == ("moved", "set-changed", False)
+    assert (row.outcome, row.reason.detail, "up" in pulumi.calls) == ("moved", "set-changed", False)
 
 
 def test_rename_that_would_violate_the_plan_is_refused_before_the_deploy(pulumi):
     steps = replacement("new", old=state("old"), delete_first=True)
 
-    assert (deployed(pulumi, steps, printed(*steps)).outcome, "up" in pulumi.asked) == ("refused", False)
+    assert (deployed(pulumi, steps, printed(*steps)).outcome, "up" in pulumi.calls) == ("refused", False)
 
     pulumi.stack = replace(pulumi.stack, options={"exactPlan": False})
     row = pulumi.deploy()
-    assert (row.done, pulumi.asked["up"].argv[-1]) == ((f"applied {urn('new')}",), "--stack=dev")
+    assert (row.done, pulumi.calls["up"].argv[-1]) == ((f"applied {urn('new')}",), "--stack=dev")
     assert "more or less" in str(row.notes)
 
 
@@ -149,10 +149,10 @@ def test_asset_that_pulumi_cannot_find_is_unknown_in_the_plan(pulumi, tmp_path, 
     assert pulumi.plan == plan_of(db=inputs | ({"box": UNKNOWN} if main == "bin" else {}))
 
 
-VIOLATED = said(f"resource {urn('app')} violates plan: properties changed: ~~text[{{CANARY, ~~CANARY[}}!={{b}}]")
+VIOLATED = diagnostic(f"resource {urn('app')} violates plan: properties changed: ~~text[{{CANARY, ~~CANARY[}}!={{b}}]")
 PROTECTS = step("same", state(), state(protect=True))
 STAYS = step("same", state(), state())
-MISSED = said(f"expected resource operations for {urn('db')} but none were seen\n", about=urn("db"))
+MISSED = diagnostic(f"expected resource operations for {urn('db')} but none were seen\n", about=urn("db"))
 COMPONENT = step("create", None, state("desk", custom=False))
 FIRST = replacement(delete_first=True)
 END = outputs({}, {})
@@ -167,12 +167,18 @@ END = outputs({}, {})
         ([DB, APP], [begins(DB), VIOLATED], "failed", [], "started but not finished"),
         ([PROTECTS, APP], [PROTECTS, VIOLATED], "failed", [], "the change was written to the state"),
         ([COMPONENT, APP], [begins(COMPONENT), VIOLATED], "failed", ["applied desk"], "exactPlan"),
-        (FIRST, [*FIRST[:2], begins(FIRST[2]), said("no", about=urn("db"))], "failed", ["deleted db"], "failed at"),
+        (
+            FIRST,
+            [*FIRST[:2], begins(FIRST[2]), diagnostic("no", about=urn("db"))],
+            "failed",
+            ["deleted db"],
+            "failed at",
+        ),
         ([APP, *replacement()], [APP, STAYS, END, MISSED], "deployed", ["applied app"], "needed no replacement"),
-        ([APP, *replacement()], [APP, STAYS, END, MISSED, said("no")], "failed", ["applied app"], "stopped at"),
+        ([APP, *replacement()], [APP, STAYS, END, MISSED, diagnostic("no")], "failed", ["applied app"], "stopped at"),
         ([APP, create()], [APP, END, MISSED], "failed", ["applied app"], "stopped at"),
         ([APP, END], [begins(END), APP], "failed", ["applied app"], "outputs were not written"),
-        ([APP, END], [begins(END), said("Error: no", "info#err")], "failed", [], "program in app failed"),
+        ([APP, END], [begins(END), diagnostic("Error: no", "info#err")], "failed", [], "program in app failed"),
     ],
 )
 def test_a_deploy_that_pulumi_stops_says_what_was_done(pulumi, planned, events, outcome, done, words):  # noqa: PLR0913, PLR0917
@@ -183,7 +189,7 @@ def test_a_deploy_that_pulumi_stops_says_what_was_done(pulumi, planned, events, 
 
 
 def test_plan_violation_logs_only_names(pulumi):
-    deployed(pulumi, [APP], failing(said("CANARY, as the program echoes it", "info#err"), VIOLATED))
+    deployed(pulumi, [APP], failing(diagnostic("CANARY, as the program echoes it", "info#err"), VIOLATED))
 
     assert pulumi.log == [f"error: {urn('app')} violates the plan: properties changed: text"]
 
@@ -195,8 +201,8 @@ def test_a_deploy_that_was_killed_names_its_lock(pulumi):
     assert [urn("app") in row.notes[0], "pulumi cancel dev" in row.notes[1]] == [True, True]
 
 
-SECRET_DB = step("refresh", state(inputs={"token": MARKED}), state(inputs={"token": "CANARY-read-back"}))
-QUOTES = said("CANARY-config CANARY-part CANARY-state CANARY-inner CANARY-read-back", "warning")
+SECRET_DB = step("refresh", state(inputs={"token": MASKED_SECRET}), state(inputs={"token": "CANARY-read-back"}))
+QUOTES = diagnostic("CANARY-config CANARY-part CANARY-state CANARY-inner CANARY-read-back", "warning")
 
 
 def test_diagnostics_are_relayed_without_any_secret_that_can_be_known(pulumi):
@@ -205,7 +211,7 @@ def test_diagnostics_are_relayed_without_any_secret_that_can_be_known(pulumi):
     secret = decrypted({"a": "CANARY-state", "b": decrypted("CANARY-inner")})
     pulumi.answers["stack --show-secrets"] = export(state(outputs={"made": secret}))
 
-    pulumi.row(SECRET_DB, QUOTES, said("CANARY", "debug"))
+    pulumi.row(SECRET_DB, QUOTES, diagnostic("CANARY", "debug"))
 
     assert pulumi.log == ["warning: *** *** *** *** ***"]
 
@@ -222,7 +228,7 @@ def test_diagnostics_are_withheld_if_secrets_cannot_be_read(pulumi, command):
 def test_diff_is_withheld_if_secrets_cannot_be_read(pulumi):
     pulumi.answers |= {"preview": printed(SECRET_DB, DB), "stack --show-secrets": failing()}
 
-    assert ("not shown" in pulumi.diff().reason.what, "preview --diff" in pulumi.asked) == (True, False)
+    assert ("not shown" in pulumi.diff().reason.what, "preview --diff" in pulumi.calls) == (True, False)
 
 
 def test_truncated_and_parsed_forms_of_secrets_are_masked_in_the_diff(pulumi):
@@ -231,10 +237,10 @@ def test_truncated_and_parsed_forms_of_secrets_are_masked_in_the_diff(pulumi):
         "json": '{"key": ["CANARY-1"]}',
         "yaml": "key:\n- user: CANARY-2\n  tags: [CANARY-3]",
     }
-    steps = update(old, dict.fromkeys(old, MARKED)), update({}, {"text": '{"key": "open"}'}, name="app")
+    steps = update(old, dict.fromkeys(old, MASKED_SECRET)), update({}, {"text": '{"key": "open"}'}, name="app")
     pulumi.answers |= {"preview": printed(*steps), "stack --show-secrets": export(), "preview --diff": ""}
 
     pulumi.diff()
 
-    assert {"x" + "é" * 74, "CANARY-1", "CANARY-2", "CANARY-3"} <= set(pulumi.world.concealed)
-    assert not {"key", "user", "tags", "open"} & set(pulumi.world.concealed)
+    assert {"x" + "é" * 74, "CANARY-1", "CANARY-2", "CANARY-3"} <= set(pulumi.world.masked)
+    assert not {"key", "user", "tags", "open"} & set(pulumi.world.masked)

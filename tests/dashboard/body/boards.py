@@ -23,7 +23,7 @@ from sluiceway.dashboard.body import (
 )
 from sluiceway.model.changes import Change
 from sluiceway.model.rows import Row
-from tests.strategies import between, builds, flags, names, one_of, rows, some
+from tests.strategies import booleans, builds, integers, names, one_of, rows, tuples_of
 
 SETTINGS = BodySettings("https://github.example/o/r", ZoneInfo("Europe/Berlin"))
 AT = datetime(2026, 11, 30, 12, 30, tzinfo=UTC)
@@ -49,8 +49,8 @@ def board(*rows: DashboardRow) -> Board:
     return replace_rows(Board(root=replace(ROOT, full_scan_at=AT)), *rows)
 
 
-def body(given: Board, settings: BodySettings = SETTINGS) -> str:
-    built = build_body(given, settings)
+def body(dashboard: Board, settings: BodySettings = SETTINGS) -> str:
+    built = build_body(dashboard, settings)
     assert isinstance(built, str)
     return built
 
@@ -66,48 +66,50 @@ def unticked(text: str, stack: str) -> str:
 
 def _with_box(text: str, stack: str, before: str, after: str) -> str:
     lines = text.split("\n")
-    found = [index for index, line in enumerate(lines) if f'row stack="{stack}"' in line]
-    assert len(found) == 1
-    assert lines[found[0]].startswith(before)
-    lines[found[0]] = after + lines[found[0]].removeprefix(before)
+    matches = [index for index, line in enumerate(lines) if f'row stack="{stack}"' in line]
+    assert len(matches) == 1
+    assert lines[matches[0]].startswith(before)
+    lines[matches[0]] = after + lines[matches[0]].removeprefix(before)
     return "\r\n".join(lines)
 
 
 def is_text(rows: Sequence[Row]) -> bool:
-    """Tell whether no name has the halves of one character side by side, as no text has that was read from anywhere."""
+    """Return whether no name contains a surrogate pair, which decoded text never does."""
     return "\\ud800\\udc" not in repr(rows)
 
 
-def times(dice):
-    return AT + timedelta(minutes=dice.randint(0, 10**6))
+def times(rng):
+    return AT + timedelta(minutes=rng.randint(0, 10**6))
 
 
 runs = one_of("", "1", "4711", "no run")
 failures = one_of(None, builds(FailedDeploy, times, runs, names))
-deployments = builds(Deployment, between(1, 10**12), times, names, runs, some(one_of("a", "b/c"), 5))
+deployments = builds(Deployment, integers(1, 10**12), times, names, runs, tuples_of(one_of("a", "b/c"), 5))
 zones = one_of(UTC, ZoneInfo("Europe/Berlin"), ZoneInfo("Asia/Kolkata"))
-settings = builds(BodySettings, one_of(SETTINGS.repository_url), zones, flags, flags, flags, between(0, 3), flags)
+settings = builds(
+    BodySettings, one_of(SETTINGS.repository_url), zones, booleans, booleans, booleans, integers(0, 3), booleans
+)
 
 
-def some_rows(dice) -> list[Row]:
+def some_rows(rng) -> list[Row]:
     """Draw rows of different stacks."""
-    return list({row.stack: row for row in some(rows, 5)(dice)}.values())
+    return list({row.stack: row for row in tuples_of(rows, 5)(rng)}.values())
 
 
-def boards(dice, given: BodySettings = SETTINGS) -> Board:
+def boards(rng, body_settings: BodySettings = SETTINGS) -> Board:
     """Draw a board that the commands could make, with ticks."""
-    fresh = [draw_row(row, given, preview_url=PREVIEW, failed=failures(dice)) for row in some_rows(dice)]
+    fresh = [draw_row(row, body_settings, preview_url=PREVIEW, failed=failures(rng)) for row in some_rows(rng)]
     working = [
-        dice.choice([draw_deploying_row, draw_queued_row])(it.stack, deployments(dice), given)
-        for it in fresh
-        if not dice.randrange(4)
+        rng.choice([draw_deploying_row, draw_queued_row])(row.stack, deployments(rng), body_settings)
+        for row in fresh
+        if not rng.randrange(4)
     ]
-    fresh = [row.with_tick(flags(dice)) for row in fresh]
+    fresh = [row.with_tick(booleans(rng)) for row in fresh]
     after = apply_scan(Board(), fresh, ROOT, known=[row.stack for row in fresh], full=True, open_rows=working).board
-    recent = some(builds(RecentDeploy, names, times, names, runs), 4)(dice)
-    return add_recent_deploys(replace(after, rescan=flags(dice) and not given.read_only), *recent)
+    recent = tuples_of(builds(RecentDeploy, names, times, names, runs), 4)(rng)
+    return add_recent_deploys(replace(after, rescan=booleans(rng) and not body_settings.read_only), *recent)
 
 
-def boards_with_settings(dice) -> tuple[Board, BodySettings]:
-    given = settings(dice)
-    return boards(dice, given), given
+def boards_with_settings(rng) -> tuple[Board, BodySettings]:
+    body_settings = settings(rng)
+    return boards(rng, body_settings), body_settings

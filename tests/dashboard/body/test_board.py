@@ -18,7 +18,7 @@ from sluiceway.dashboard.body import (
     replace_rows,
 )
 from tests.dashboard.body.boards import AT, OTHER_HASH, ROOT, SETTINGS, board, body, drawn, in_sync, some_rows, ticked
-from tests.strategies import dice_itself, for_all
+from tests.strategies import for_all, random_generator
 
 LATER = Root("f" * 40, "4712", AT + timedelta(hours=1))
 RECORD = Deployment(7, AT, "octocat", "12")
@@ -106,11 +106,11 @@ def test_an_open_deployment_wins_over_what_the_scan_found() -> None:
     assert apply_scan(Board(), [], LATER, known="a", full=True, open_rows=[other]).board.rows["a"] == other
 
 
-@for_all(some_rows, dice_itself, examples=10)
-def test_narrowed_scans_of_all_stacks_give_what_a_full_one_gives(rows, dice) -> None:
+@for_all(some_rows, random_generator, examples=10)
+def test_partial_scans_of_all_stacks_equal_a_full_scan(rows, rng) -> None:
     fresh = [draw_row(row, SETTINGS) for row in rows]
     known = [row.stack for row in fresh]
-    cut = dice.randint(0, len(fresh))
+    cut = rng.randint(0, len(fresh))
     whole = apply_scan(Board(), fresh, ROOT, known=known, full=True).board
     first = apply_scan(Board(), fresh[:cut], ROOT, known=known, full=True).board
     both = apply_scan(parse_body(body(first)), fresh[cut:], ROOT, known=known, full=False).board

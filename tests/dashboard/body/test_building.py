@@ -40,7 +40,7 @@ from tests.dashboard.body import boards
 from tests.dashboard.body.boards import AT, HASH, PREVIEW, SETTINGS, UPDATE, board, body, in_sync, pending
 from tests.dashboard.body.rendering import rendered
 from tests.fakes import CREATE, DELETE, DRIFT
-from tests.strategies import between, dice_itself, for_all, for_each, names, one_of, some
+from tests.strategies import for_all, for_each, integers, names, one_of, random_generator, tuples_of
 
 LATER = Marker("row", {"stack": "f", "state": "new", "lines": "1"})
 """The row of a later version."""
@@ -143,7 +143,7 @@ def test_a_section_is_one_list() -> None:
 
 
 @for_all(boards.boards_with_settings, examples=10)
-def test_what_is_built_is_read_back_and_built_the_same(given_: tuple[Board, BodySettings]) -> None:
+def test_body_survives_a_round_trip(given_: tuple[Board, BodySettings]) -> None:
     given_board, settings = given_
     text = body(given_board, settings)
     back = parse_body(text)
@@ -157,7 +157,7 @@ def test_what_is_built_is_read_back_and_built_the_same(given_: tuple[Board, Body
     }
 
 
-@for_all(boards.boards_with_settings, dice_itself, examples=10)
+@for_all(boards.boards_with_settings, random_generator, examples=10)
 def test_the_order_of_rows_makes_no_difference(given_: tuple[Board, BodySettings], chance: random.Random) -> None:
     given_board, settings = given_
     shuffled = list(given_board.rows.items())
@@ -235,7 +235,7 @@ def test_300_pending_stacks_fit_that_all_drifted_too() -> None:
     assert (sum(words.values()), set(words)) == (300, {"2 drifted", "2 objects changed outside the code"})
 
 
-def test_what_does_not_fit_at_its_shortest_has_no_body() -> None:
+def test_board_that_does_not_fit_when_shortened_has_no_body() -> None:
     rows = [draw_row(pending(f"{index:02000}"), SETTINGS) for index in range(30)]
     found = build_body(board(*rows), SETTINGS)
     assert isinstance(found, TooLarge)
@@ -256,7 +256,7 @@ def test_a_row_that_was_shortened_before_is_counted_still() -> None:
     assert "1 row is shortened" in again
 
 
-@for_all(lambda dice: {name: dice.randint(0, 40_000) for name in some(names, 6, least=1)(dice)}, examples=10)
+@for_all(lambda rng: {name: rng.randint(0, 40_000) for name in tuples_of(names, 6, min_size=1)(rng)}, examples=10)
 def test_any_rows_fit_or_are_too_large(lengths: dict[str, int]) -> None:
     rows = [draw_row(long_row(stack, length, DELETE), SETTINGS) for stack, length in lengths.items()]
     built = body(board(*rows))
@@ -347,7 +347,7 @@ def test_notes_in_a_full_body_lose_their_text() -> None:
 
 
 @pytest.mark.slow
-def test_what_notes_were_shortened_to_is_carried_byte_for_byte() -> None:
+def test_shortened_notes_are_carried_over_unchanged() -> None:
     text = all_noted()
     after = built(replace_rows(parse_body(text), waiting(STACKS[0])))
     between = built(replace_rows(parse_body(text), draw_row(in_sync(STACKS[0]), SETTINGS)))
@@ -360,7 +360,7 @@ def test_what_notes_were_shortened_to_is_carried_byte_for_byte() -> None:
 
 
 @pytest.mark.slow
-def test_a_scan_draws_a_row_long_again_where_there_is_room() -> None:
+def test_scan_restores_a_shortened_row_if_it_fits() -> None:
     text = all_failed()
     old = next(row for row in parse_body(text).rows.values() if row.failed)
     again = body(board(draw_row(pending(old.stack), SETTINGS, preview_url=PREVIEW, failed=old.failed)))
@@ -397,7 +397,7 @@ def test_a_row_of_one_line_that_lost_its_failed_deploy_is_a_shortened_one() -> N
 
 @pytest.mark.slow
 @pytest.mark.parametrize("state", ["pending", "deploying"])
-def test_carried_rows_lose_the_failed_deploy_before_there_is_no_body(state: str) -> None:
+def test_carried_rows_drop_the_failed_deploy_before_building_fails(state: str) -> None:
     failed = parse_body(all_failed())
     if state == "deploying":
         rows = [
@@ -462,7 +462,7 @@ WRITES: Sequence[Callable[[DashboardRow], DashboardRow]] = (
 )
 
 
-@for_all(between(1, 2), one_of((40,), (300,), (300, CREATE, DELETE)), between(0, 2**32), examples=3)
+@for_all(integers(1, 2), one_of((40,), (300,), (300, CREATE, DELETE)), integers(0, 2**32), examples=3)
 def test_whatever_one_writer_after_the_other_makes_of_a_full_body_fits(writers: int, scanned: tuple, seed: int) -> None:
     now = full(*scanned)
     stacks, chance = sorted(now.rows), random.Random(seed)  # noqa: S311 - no secret hangs on it

@@ -24,7 +24,7 @@ from tests.dashboard.body.boards import (
 )
 from tests.dashboard.body.rendering import rendered
 from tests.dashboard.body.test_inert import MORE
-from tests.strategies import HOSTILE, flags, for_all, for_each, names, rows
+from tests.strategies import HOSTILE, booleans, for_all, for_each, names, rows
 
 NOTES = 1_000
 IMAGE = "spec.containers[web].image"
@@ -38,15 +38,15 @@ def check_every_form(row: Row, failed: FailedDeploy | None, note: str, *, redact
             assert check_ticked_text(replace(form, texts=(text,)), row, settings, TARGET_BODY_SIZE) is None, text
 
 
-@for_all(rows, failures, names, flags, examples=100)
-def test_every_form_that_we_draw_is_true(row: Row, failed: FailedDeploy | None, note: str, redact: bool) -> None:
+@for_all(rows, failures, names, booleans, examples=100)
+def test_every_drawn_form_passes_the_comparison(row: Row, failed: FailedDeploy | None, note: str, redact: bool) -> None:
     fresh = replace(row, state="pending", hash=HASH, reason=None, outcome=None)
     check_every_form(fresh, failed, note, redact=redact)
 
 
 @pytest.mark.slow
 @for_each([*HOSTILE, *MORE])
-def test_no_name_makes_a_true_row_look_false(name: str) -> None:
+def test_no_name_makes_a_genuine_row_look_forged(name: str) -> None:
     changes = (Change(name, name, name, "delete"), Change(f"{name}2", name, name, "update", (name,)))
     row = replace(pending(name, HASH, *changes), notes=(name, f"Run `{name}` on urn::{name}."))
     check_every_form(row, FailedDeploy(AT, "1", name), name)
@@ -117,10 +117,10 @@ PIECES = (
 
 
 def test_a_row_that_counts_as_shown_is_shown_by_githubs_markdown() -> None:
-    plain, dice, accepted = body(board(draw_row(pending("web"), SETTINGS))), random.Random(1), 0  # noqa: S311 - seeded
+    plain, rng, accepted = body(board(draw_row(pending("web"), SETTINGS))), random.Random(1), 0  # noqa: S311 - seeded
     row = parse_body(plain).rows["web"]
     for _ in range(NOTES):
-        note = "".join(dice.choices(PIECES, k=dice.randint(1, 9)))
+        note = "".join(rng.choices(PIECES, k=rng.randint(1, 9)))
         text = plain.replace("## Pending", f"{note}\n\n## Pending")
         if not may_be_hidden(text, row):
             accepted += 1

@@ -123,7 +123,7 @@ def line(text: str) -> str:
 
 
 @for_all(rows, boards.settings, boards.failures)
-def test_what_no_shortening_takes_away(row: Row, settings: BodySettings, failed: FailedDeploy | None) -> None:
+def test_shortening_keeps_the_essential_parts(row: Row, settings: BodySettings, failed: FailedDeploy | None) -> None:
     drawn = draw_row(row, settings, preview_url=PREVIEW, failed=failed)
     sizes = [utf16_length(text) for text in drawn.texts]
     assert sizes == sorted(set(sizes), reverse=True)
@@ -176,7 +176,7 @@ def test_a_row_without_a_box_has_nothing_to_approve(settings: BodySettings) -> N
         Row("web", "kubectl", "pending", HASH, changes=(UPDATE,), outcome="failed", reason=BROKEN),
     ],
 )
-def test_a_row_that_is_not_fresh_and_whole_says_why_it_has_no_box(row: Row) -> None:
+def test_stale_or_incomplete_row_explains_its_missing_box(row: Row) -> None:
     drawn = draw_row(row, SETTINGS)
     assert (drawn.ticked, drawn.hash) == (None, None)
     assert "No box: there is no full preview to approve." in drawn.text()
@@ -192,7 +192,7 @@ def test_a_row_that_is_not_fresh_and_whole_says_why_it_has_no_box(row: Row) -> N
         ("refused", "pending", True),
     ],
 )
-def test_what_a_deploy_makes_of_a_row(outcome: Outcome, state: str, deployable: bool) -> None:
+def test_row_after_a_deploy(outcome: Outcome, state: str, deployable: bool) -> None:
     row = draw_row(replace(FULL, outcome=outcome), SETTINGS)
     assert (row.state, row.deployable) == (state, deployable)
 

@@ -23,7 +23,7 @@ def test_name_is_code_and_contains_no_marker(name: str) -> None:
     assert "<!--" not in code_span(name)
 
 
-def test_what_is_read_in_a_name_is_still_readable_by_people() -> None:
+def test_escaped_name_stays_readable() -> None:
     assert code_span("a <!-- b") == r"`a \x3c!-- b`"
     assert code_span("a[x] b[X] c[ ] d[0]") == r"`a\x5bx] b\x5bX] c[ ] d[0]`"
 
@@ -57,7 +57,7 @@ def test_an_emoji_is_the_text_that_it_was(name: str) -> None:
 
 
 @pytest.mark.parametrize("sha", ["0123abc", "0123456789abcdef", "0" * 40, "DEADBEEF", "1234567"])
-def test_what_may_be_a_commit_is_code(sha: str) -> None:
+def test_text_that_looks_like_a_commit_is_formatted_as_code(sha: str) -> None:
     for sentence in (sha, f"({sha})", f"o/r@{sha}.", f"`{sha}`", f"{sha}...{sha}", f"#{sha}", f":{sha}:"):
         page = rendered(f"Note: {escape_markdown(sentence)}")
         assert page.codes == [sha] * sentence.count(sha)
@@ -68,7 +68,7 @@ def test_what_may_be_a_commit_is_code(sha: str) -> None:
 
 
 @for_each("\u034f\u115f\u1160\u17b4\u180b\u200b\u200f\u2800\u3164\ufe00\ufe0f\uffa0\U000e0100")
-def test_what_shows_nothing_is_shown(char: str) -> None:
+def test_invisible_characters_are_made_visible(char: str) -> None:
     escape = char.encode("unicode_escape").decode("ascii")
     assert code_span(f"web{char}") == f"`web{escape}`"
     assert escape_markdown(f"web{char}") == f"web\\{escape}"
@@ -80,7 +80,7 @@ def test_what_shows_nothing_is_shown(char: str) -> None:
         *("mailto:a@x.example", "xmpp:a@x.example/b", "GH-1", "_GH-1", "o/r#1", "@o/team", "[^1]", "://www."),
     ]
 )
-def test_what_markdown_makes_a_link_of(name: str) -> None:
+def test_text_that_markdown_would_link(name: str) -> None:
     for sentence in (name, f"see {name}", f"*{name}*", f"~{name}~"):
         page = rendered(f"Note: {escape_markdown(sentence)}.\n\n[^1]: note\n")
         assert page.links == []
@@ -144,7 +144,7 @@ def test_marker_stores_the_minute_in_utc() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "today", "2026-11-30", "2026-13-30T12:30Z", "2026-11-30T12:30Z "])
-def test_what_is_no_time(text: str) -> None:
+def test_invalid_timestamps(text: str) -> None:
     assert parse_timestamp(text) is None
 
 

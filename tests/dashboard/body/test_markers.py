@@ -2,11 +2,11 @@ import pytest
 
 from sluiceway.dashboard.body.markers import Marker, decode_value, encode_value, find_markers, split_marker
 from tests.dashboard.body.rendering import rendered
-from tests.strategies import HOSTILE, any_text, builds, for_all, for_each, names, one_of, some, text_of
+from tests.strategies import HOSTILE, any_text, builds, for_all, for_each, names, one_of, text_of, tuples_of
 
 texts = one_of(names, any_text(10))
-keys = builds("-".join, some(text_of("abcxyz", 5, least=1), 3, least=1))
-markers = builds(Marker, keys, builds(dict, some(lambda dice: (keys(dice), texts(dice)), 4)))
+keys = builds("-".join, tuples_of(text_of("abcxyz", 5, min_size=1), 3, min_size=1))
+markers = builds(Marker, keys, builds(dict, tuples_of(lambda rng: (keys(rng), texts(rng)), 4)))
 
 
 def test_a_marker_is_a_comment_with_its_keys() -> None:
@@ -26,13 +26,13 @@ def test_a_marker_is_a_comment_with_its_keys() -> None:
         ("\u202e\x85\ud800", "%E2%80%AE%C2%85%ED%A0%80"),
     ],
 )
-def test_what_is_encoded(text: str, written: str) -> None:
+def test_value_encoding(text: str, written: str) -> None:
     assert encode_value(text) == written
     assert decode_value(written) == text
 
 
 @pytest.mark.parametrize("written", ["%", "%2", "a%zz", "%ff", "%C3"])
-def test_what_cannot_be_decoded(written: str) -> None:
+def test_values_that_cannot_be_decoded(written: str) -> None:
     assert decode_value(written) is None
     assert split_marker(f'<!-- sluiceway:row stack="{written}" -->') is None
 
@@ -75,7 +75,7 @@ def test_no_value_ends_the_comment(marker: Marker) -> None:
         '<!-- sluiceway:row stack="a" --&gt;',
     ]
 )
-def test_what_is_no_marker_at_the_end_of_a_line(line: str) -> None:
+def test_invalid_markers_at_the_end_of_a_line(line: str) -> None:
     assert split_marker(line) is None
 
 

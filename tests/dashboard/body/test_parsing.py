@@ -17,7 +17,7 @@ from sluiceway.dashboard.body import (
 from sluiceway.dashboard.body.rows import format_row
 from tests.dashboard.body.boards import AT, HASH, PREVIEW, SETTINGS, board, body, drawn, in_sync, pending, ticked
 from tests.fakes import CREATE, DELETE
-from tests.strategies import any_text, between, dice_itself, for_all, one_of, text_of
+from tests.strategies import any_text, for_all, integers, one_of, random_generator, text_of
 
 LONG = pending("b", HASH, CREATE, DELETE)
 BODY = body(
@@ -54,7 +54,7 @@ def test_a_row_that_is_indented_damages_the_one_that_it_is_shown_in() -> None:
         "  <!-- x --> Hello.",
     ],
 )
-def test_what_is_shown_as_part_of_a_row_is_taken_into_it(line: str) -> None:
+def test_text_rendered_inside_a_row_is_parsed_as_part_of_it(line: str) -> None:
     found = parse_body(BODY.replace(B_END, f"{B_END}\n{line}"))
     assert found.damaged == ()
     assert found.rows["b"].text() == B_TEXT.replace(B_END, f"  {line.rsplit(chr(10), 1)[-1].strip()}\n{B_END}")
@@ -73,7 +73,7 @@ def test_what_is_shown_as_part_of_a_row_is_taken_into_it(line: str) -> None:
         "<!-- sluiceway:other -->\n  Hello.",
     ],
 )
-def test_what_is_shown_below_a_row_is_no_part_of_it(line: str) -> None:
+def test_text_rendered_below_a_row_is_not_part_of_it(line: str) -> None:
     assert parse_body(BODY.replace(B_END, f"{B_END}\n{line}")).rows == parse_body(BODY).rows
 
 
@@ -94,7 +94,7 @@ def test_trailing_line_with_a_marker_damages_the_row() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "\n", "\r\n", "Hello.", "- [x] a", "<!-- sluiceway:row -->"])
-def test_a_body_that_is_none_of_ours(text: str) -> None:
+def test_body_that_is_not_a_dashboard(text: str) -> None:
     assert parse_body(text) == Board(version=None)
     assert not is_dashboard(text)
 
@@ -116,7 +116,7 @@ def test_a_body_that_is_none_of_ours(text: str) -> None:
         pytest.param(lambda text: text + B_END, id="an end of nothing"),
     ],
 )
-def test_what_people_may_do_to_a_body(change: Hand) -> None:
+def test_body_survives_harmless_edits(change: Hand) -> None:
     found = parse_body(change(BODY))
     assert sorted(found.rows) == ["a", "b", "c"]
     assert found.damaged == ()
@@ -181,12 +181,12 @@ def test_a_marker_deleted_from_a_line_leaves_no_row() -> None:
     ("start", "box"),
     [("- [ ] ", False), ("- [x] ", True), ("- [X] ", True), ("- [y] ", None), ("- [x]", None), ("- ", None)],
 )
-def test_how_a_box_is_read(start: str, box: bool | None) -> None:
+def test_row_checkbox_parsing(start: str, box: bool | None) -> None:
     assert parse_body(BODY.replace(B_LINE, B_LINE.replace("- [ ] ", start))).rows["b"].ticked is box
 
 
 @pytest.mark.parametrize(("start", "box"), [("- [x] ", True), ("- [X] ", True), ("- [ ] ", False), ("* [x] ", False)])
-def test_how_the_box_of_a_scan_is_read(start: str, box: bool) -> None:
+def test_rescan_checkbox_parsing(start: str, box: bool) -> None:
     assert parse_body(BODY.replace("- [ ] Scan all", f"{start}Scan all")).rescan is box
 
 
@@ -229,7 +229,7 @@ def test_the_same_body() -> None:
     assert not is_same_body(BODY, ticked(BODY, "a"))
 
 
-@for_all(dice_itself, between(1, 6), examples=40)
+@for_all(random_generator, integers(1, 6), examples=40)
 def test_whatever_is_done_to_its_lines_no_row_is_another_than_it_was(chance: random.Random, times: int) -> None:
     lines = list(LINES)
     for _ in range(times):

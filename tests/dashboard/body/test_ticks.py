@@ -37,7 +37,18 @@ from tests.dashboard.body.boards import (
 )
 from tests.dashboard.body.rendering import rendered
 from tests.fakes import DRIFT
-from tests.strategies import any_text, between, builds, dice_itself, flags, for_all, for_each, one_of, some, text_of
+from tests.strategies import (
+    any_text,
+    booleans,
+    builds,
+    for_all,
+    for_each,
+    integers,
+    one_of,
+    random_generator,
+    text_of,
+    tuples_of,
+)
 
 PLAIN = body(board(drawn("a"), drawn("b")))
 A, B = ticked(PLAIN, "a"), ticked(PLAIN, "b")
@@ -214,13 +225,13 @@ written = one_of(
 )
 
 
-@for_all(dice_itself, examples=40)
-def test_what_somebody_wrote_into_a_row_is_shown_by_no_row_that_can_be_ticked(dice) -> None:
+@for_all(random_generator, examples=40)
+def test_text_inserted_by_a_user_never_appears_in_a_tickable_row(rng) -> None:
     lines = PLAIN.split("\n")
     own = [at for at, line in enumerate(lines) if line.startswith(("- [ ] **`a`**", "  "))][:8]
-    for _ in range(dice.randint(1, 3)):
-        at = dice.choice(own)
-        lines[at : at + dice.randint(0, 1)] = some(written, 2)(dice)
+    for _ in range(rng.randint(1, 3)):
+        at = rng.choice(own)
+        lines[at : at + rng.randint(0, 1)] = tuples_of(written, 2)(rng)
     made = "\n".join(lines)
     row = parse_body(made).rows.get("a")
     if row is None or not row.deployable:
@@ -243,11 +254,11 @@ worded = builds(
     one_of("", "- ", "1. ", "> ", "# ", "---", "<div>", "</details>"),
     one_of("", "Safe.", "**Safe.**", "Safe. <!-- sluiceway:other -->", "<!-- x -->", "|", "    Safe."),
 )
-below = some(one_of(worded, worded, "", '  <!-- sluiceway:end stack="a" -->'), 4, least=1)
+below = tuples_of(one_of(worded, worded, "", '  <!-- sluiceway:end stack="a" -->'), 4, min_size=1)
 
 
 @for_all(one_of(PLAIN, ONE_LINE), below, examples=60)
-def test_what_is_shown_as_part_of_a_row_is_compared(text: str, lines: list[str]) -> None:
+def test_text_rendered_inside_a_row_is_compared(text: str, lines: list[str]) -> None:
     end = max(index for index, line in enumerate(text.split("\n")) if 'stack="a"' in line) + 1
     made = "\n".join([*text.split("\n")[:end], *lines, *text.split("\n")[end:]])
     row = rendered(made).tree.css_first("h2 ~ ul > li")
@@ -291,7 +302,7 @@ def test_a_row_that_we_drew_is_ticked_whoever_carried_it() -> None:
     assert found(before, bot(PLAIN), setter, complete=False)["a"].edit == setter
 
 
-def test_a_row_that_a_write_of_ours_covered_and_brought_back_is_not_one_that_we_drew() -> None:
+def test_row_that_the_bot_overwrote_and_restored_is_not_trusted() -> None:
     story = [person(FORGED, "mallory"), bot(PLAIN), bot(FORGED), person(ticked(FORGED, "a"))]
     assert found(bot(PLAIN), *story)["a"].problem == BY_HAND + SCAN
     assert found(*story[1:], complete=False)["a"].problem == TOO_LONG + SCAN
@@ -391,7 +402,7 @@ def test_long_histories_are_read_once() -> None:
     assert {tick.edit for tick in found(*story, setter).values()} == {setter}  # type: ignore[type-var]
 
 
-@for_all(any_text(400, least=1), between(2, 5), flags, examples=10)
+@for_all(any_text(400, min_size=1), integers(2, 5), booleans, examples=10)
 def test_each_clearing_of_a_tick_is_an_answer_though_the_note_is_the_same(note: str, times: int, full: bool) -> None:
     """``full``: where the body has no room for the note."""
     row = draw_row(pending("a"), SETTINGS)

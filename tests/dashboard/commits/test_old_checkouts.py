@@ -40,7 +40,7 @@ def test_a_scan_of_an_older_commit_leaves_what_later_ones_touch(world: World) ->
     world.job("push")
     world.cluster.stacks["db"].out = world.cluster.stacks["db"].code
     web, root = world.row("web"), world.board.root
-    world.cluster.adapter.asked.clear()
+    world.cluster.adapter.calls.clear()
     with at(world, old):
         outcome = world.command("scan", "schedule")
     assert (outcome.code, world.previewed()) == (0, {"db", "net"})
@@ -155,7 +155,7 @@ def test_a_commit_that_is_no_longer_on_the_branch_is_an_older_one(world: World) 
     assert (outcome.code, world.dashboard.body) == (0, body)
 
 
-def test_what_is_deployed_during_a_scan_is_looked_at_again(world: World, ada: Person) -> None:
+def test_stack_deployed_during_a_scan_is_previewed_again(world: World, ada: Person) -> None:
     """The row is the same before and after, so that only the record tells that what was previewed is past."""
     world.cluster.stacks["web"].out = world.cluster.stacks["web"].code
     world.job("schedule")

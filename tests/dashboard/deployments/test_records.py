@@ -87,7 +87,7 @@ def test_a_record_that_waits_is_found_however_many_came_after_it(
     assert settled(world, own) == [waiting]
 
 
-def test_all_that_wait_are_found_however_many_they_are(
+def test_any_number_of_waiting_records_is_found(
     server: GitHubServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(records, "RECORDS_TO_READ", 3)
@@ -140,7 +140,7 @@ def _requests(place: Path, count: int) -> list[str]:
         return [operation for operation in asked if not operation.startswith("graphql")]
 
 
-def test_where_github_gives_no_more_answers_ticks_that_were_not_taken_up_stay(
+def test_unprocessed_ticks_stay_if_github_stops_responding(
     world: World, ada: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(auto, "BATCH_SIZE", 1)

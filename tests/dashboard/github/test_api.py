@@ -67,7 +67,7 @@ def test_after_the_last_try_it_is_looked_for_once_more(found: object) -> None:
 @pytest.mark.parametrize(
     ("looks", "known"), [([Unreachable("x")], False), ([None] * 4 + [Unreachable("x")], False), ([None] * 5, True)]
 )
-def test_where_nothing_can_be_looked_at_nothing_is_known(looks: list[object], known: bool) -> None:
+def test_outcome_is_unknown_if_it_cannot_be_checked(looks: list[object], known: bool) -> None:
     result, _, left = called([LOST] * 5, looks)
 
     assert isinstance(result, Unreachable)

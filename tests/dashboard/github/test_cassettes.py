@@ -91,7 +91,7 @@ def use(github: GitHub, repository: str) -> tuple[object, ...]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("enterprise", [False, True])
-def test_what_is_recorded_elsewhere_names_neither_token_nor_repository_and_is_replayed(
+def test_cassette_of_another_repository_replays_and_hides_its_token_and_name(
     tmp_path: Path, *, enterprise: bool
 ) -> None:
     cassette = tmp_path / "cassette.yaml"

@@ -57,7 +57,7 @@ def test_a_job_finds_its_event_in_a_file(server: GitHubServer, tmp_path: Path) -
     assert (environment["GITHUB_SHA"], environment["GITHUB_ACTOR"]) == (server.state.branches["main"], "ada")
 
 
-def test_what_is_not_described_is_no_event(server: GitHubServer) -> None:
+def test_payload_that_violates_the_description_is_not_an_event(server: GitHubServer) -> None:
     with pytest.raises(AssertionError, match="invented"):
         server.events._told("push", server.state.bot, invented=True)
     with pytest.raises(AssertionError, match="is not of type 'string'"):

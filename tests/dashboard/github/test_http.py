@@ -61,7 +61,7 @@ def test_a_link_of_a_304_is_the_newer_one() -> None:
     assert again.headers["link"] == newer.headers["link"]
 
 
-def test_what_has_changed_takes_the_place_of_what_was_kept() -> None:
+def test_changed_response_replaces_the_cached_one() -> None:
     found, conditions = asked(
         whole({"n": 1}), whole({"n": 2}, 'W/"b"'), SAME, Response(200, {}, {"n": 3}), whole({}), requests=[ONE] * 5
     )
@@ -140,7 +140,7 @@ def test_a_full_last_page_is_not_kept_since_one_may_follow_it_unseen(
     assert (conditions[1] is not None) == kept
 
 
-def test_what_a_caller_does_to_an_answer_stays_with_it() -> None:
+def test_mutating_a_response_does_not_change_the_cache() -> None:
     transport = Scripted(whole({"n": [1]}), SAME, SAME)
     memory = EtagCache(transport)
     for _ in range(3):
@@ -195,7 +195,7 @@ def test_no_item_is_missed_whatever_page_was_full(server, github, monkeypatch, k
 
 
 @pytest.mark.parametrize("fault", Fault, ids=lambda fault: fault.name)
-def test_a_condition_is_asked_again_whatever_goes_wrong(server: GitHubServer, github: GitHub, fault: Fault) -> None:
+def test_conditional_request_is_retried_after_any_fault(server: GitHubServer, github: GitHub, fault: Fault) -> None:
     server.state.open_issue(server.state.bot, "Deploys", "old")
     before = github.get_issue(1)
     server.faults.plan(fault, "issues/get")
@@ -205,7 +205,7 @@ def test_a_condition_is_asked_again_whatever_goes_wrong(server: GitHubServer, gi
     assert statuses(server, "issues/get")[-1] == 304
 
 
-def test_a_304_that_was_not_asked_for_is_asked_again(server: GitHubServer, github: GitHub, clock: StandInClock) -> None:
+def test_unsolicited_304_is_retried(server: GitHubServer, github: GitHub, clock: StandInClock) -> None:
     server.state.open_issue(server.state.bot, "Deploys", "old")
     server.faults.plan(Fault.UNASKED, "issues/get")
 

@@ -271,7 +271,7 @@ def test_the_same_comment_twice_is_two(server: GitHubServer, github: GitHub, das
     assert [one.body for one in server.state.issue(dashboard).comments] == ["again", "again"]
 
 
-def test_someone_elses_equal_comment_is_not_taken_for_ours(
+def test_identical_comment_of_another_user_is_not_mistaken_for_the_bots(
     server: GitHubServer, github: GitHub, dashboard: int
 ) -> None:
     server.faults.plan(Fault.DROPPED, "issues/create-comment")
@@ -293,7 +293,7 @@ def test_older_equal_issue_is_not_taken_for_the_new_one(
     assert (dashboard, issue.number, len(server.state.issues)) == (1, 2, 2)
 
 
-def test_what_is_not_there_is_not_found(server: GitHubServer, github: GitHub) -> None:
+def test_missing_resource_is_not_found(server: GitHubServer, github: GitHub) -> None:
     with pytest.raises(NotFound):
         github.get_issue(7)
     with pytest.raises(NotFound):

@@ -165,7 +165,7 @@ INVALID = {"resource": "IssueComment", "code": "unprocessable", "field": "data",
 @pytest.mark.parametrize(
     ("status", "answer"), [(403, TOO_QUICKLY), (422, {"message": "Validation Failed", "errors": [INVALID]})]
 )
-def test_what_was_submitted_too_quickly_is_sent_again(
+def test_request_submitted_too_quickly_is_retried(
     server: GitHubServer, github: GitHub, clock: StandInClock, status: int, answer: dict[str, object]
 ) -> None:
     server.faults.status, server.faults.silent = status, answer

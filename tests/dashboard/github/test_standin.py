@@ -48,7 +48,7 @@ def loose() -> GitHubServer:
         ("POST", "/graphql", {"query": "query Q { viewer { password } }"}, "Cannot query field 'password'"),
     ],
 )
-def test_what_is_not_described_is_a_violation(
+def test_undescribed_request_is_a_violation(
     loose: GitHubServer, verb: str, path: str, body: object, violation: str
 ) -> None:
     with loose:
@@ -149,7 +149,7 @@ def test_an_hours_budget_is_spent_and_comes_back(server: GitHubServer, github: G
     github.get_issue(1)
 
 
-def test_what_has_not_changed_costs_nothing_and_has_an_etag_of_its_token(server: GitHubServer) -> None:
+def test_unchanged_response_costs_no_quota_and_has_an_etag_per_token(server: GitHubServer) -> None:
     server.state.open_issue(server.state.bot, "Deploys", BODY)
     server.state.token("ghs_other", server.state.bot)
     path = "/repos/octo/shop/issues/1"

@@ -61,7 +61,7 @@ def test_a_server_that_is_not_there_is_unreachable(server, clock, refusing):
         ({"https_proxy": "http://me:CANARY@{}", "NO_PROXY": "", "no_proxy": ""}, "the proxy of HTTP_PROXY or HTTPS"),
     ],
 )
-def test_what_the_machine_lacks_is_named(server, refusing, monkeypatch, given, why):
+def test_missing_prerequisite_is_named(server, refusing, monkeypatch, given, why):
     monkeypatch.setattr("sluiceway.dashboard.github.api.MAX_TRIES", 1)
     for name, value in given.items():
         monkeypatch.setenv(name, value.format(refusing))

@@ -33,7 +33,7 @@ def run_again(world: World, command: str = "auto") -> Outcome:
 
 
 @pytest.mark.parametrize("command", ["auto", "resolve"])
-def test_a_failed_deploy_that_is_run_again_stays_red_and_says_to_tick(world: World, ada: Person, command: str) -> None:
+def test_rerun_of_a_failed_deploy_fails_and_asks_for_a_new_tick(world: World, ada: Person, command: str) -> None:
     world.cluster.stacks["web"].fails = True
     ada.tick(1, "**`web`**")
     assert world.after_edit().code == 1
@@ -145,7 +145,7 @@ def test_refused_history_is_reported_and_deploys_nothing(world: World, ada: Pers
     assert [words in one for one in said(world)] == [True]
 
 
-def test_without_the_history_rows_are_still_drawn_and_a_read_only_dashboard_is_well(world: World) -> None:
+def test_rows_are_drawn_without_the_history_and_a_read_only_dashboard_succeeds(world: World) -> None:
     world.server.state.history = "refused"
     world.push("net")
     outcome = world.job("push")

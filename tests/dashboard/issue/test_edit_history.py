@@ -61,7 +61,7 @@ def test_edits_that_follow_a_forged_row_do_not_make_it_ours(
 
 
 @pytest.mark.slow
-def test_edits_of_ours_that_follow_a_forged_row_do_not_make_it_ours(world: World, ada: Person, bob: Person) -> None:
+def test_later_bot_edits_do_not_make_a_forged_row_trusted(world: World, ada: Person, bob: Person) -> None:
     """GitHub keeps a hundred versions: that of the edit that forged the row may be gone, and the first one not."""
     ada.edit(1, calmed(world))
     for number in range(110):
@@ -105,7 +105,7 @@ def test_trailing_lines_become_part_of_their_row(world: World, ada: Person, bob:
 
 
 @pytest.mark.slow
-def test_a_forged_row_that_a_full_body_shortens_does_not_become_ours(
+def test_forged_row_stays_untrusted_when_a_full_body_shortens_it(
     world: World, server: GitHubServer, ada: Person, bob: Person
 ) -> None:
     """What a row says of its last deploy goes where a body is full, so that no text of the forged row is left."""

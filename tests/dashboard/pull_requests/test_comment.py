@@ -55,7 +55,7 @@ def writes(world):
     return [it.operation for it in world.server.exchanges if it.operation.endswith("-comment")]
 
 
-def test_one_comment_is_kept_up_to_date_and_goes_when_there_is_nothing_to_say(world, push):
+def test_single_comment_is_updated_and_removed_when_there_is_nothing_to_report(world, push):
     assert (push().comment().code, said(world)) == (0, [])
     first = push("one")
     outcome = first.comment()
@@ -155,7 +155,7 @@ def test_writes_whose_answers_fail_are_made_once(world, push, fault):
     ],
     ids=["missing", "cut", "of another commit", "with more keys", "with another word"],
 )
-def test_without_a_result_the_comment_says_so_in_place_of_an_older_one(world, push, damage):
+def test_missing_result_replaces_the_older_comment(world, push, damage):
     push("one").comment()
     broken = push("two")
     broken.handed = damage(broken.handed)
@@ -177,7 +177,7 @@ def test_without_a_result_the_comment_says_so_in_place_of_an_older_one(world, pu
         (b"dashboard: {showValues: ['data.*'], redakt: true}", set()),
     ],
 )
-def test_what_may_be_shown_is_read_from_the_default_branch(world, push, default_branch, shown):
+def test_show_values_is_read_from_the_default_branch(world, push, default_branch, shown):
     world.declare("dashboard: {showValues: ['data.*']}")
     world.server.state.files = {"sluiceway.yml": default_branch} if default_branch else {}
     image, hidden = ShownValue("spec.items[0].image", None, "nginx"), ShownValue("data.k", None, "hunter2")

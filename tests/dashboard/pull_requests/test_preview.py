@@ -93,7 +93,7 @@ def test_default_branch_is_not_previewed_with_what_was_cached_for_the_pull_reque
     assert addresses(forecast.rows) == {"web": ["ours"]}
 
 
-def test_stacks_come_and_go_and_values_are_shown_as_the_default_branch_says(repo):
+def test_added_and_removed_stacks_show_values_as_the_default_branch_allows(repo):
     def change():
         del repo.cluster.stacks["db"]
         (repo.root / "db" / ".keep").unlink()
@@ -112,7 +112,7 @@ def test_stacks_that_are_not_previewed_are_named_and_no_tool_is_started(repo):
     _, found = forecast_of(repo, lambda: write(repo, Makefile=""), tools=[])
 
     assert ([it.stack for it in found.unseen], found.shared) == (["db", "net", "web"], "Makefile")
-    assert repo.cluster.adapter.asked == []
+    assert repo.cluster.adapter.calls == []
 
 
 def test_a_project_below_the_top_with_an_env_file_that_the_job_made(repo):
@@ -174,7 +174,7 @@ def test_forks_and_dependabot_have_check_alone_and_other_events_are_refused(repo
         assert (outcome.code, "::notice" in outcome.log) == (0, True), json.dumps(payload)
     for event in ("pull_request_target", "merge_group", "push"):
         assert repo.command(command, event, {"pull_request": pull}, tools=["fake"]).code == 1
-    assert (repo.cluster.adapter.asked, repo.server.exchanges) == ([], [])
+    assert (repo.cluster.adapter.calls, repo.server.exchanges) == ([], [])
 
 
 def test_pull_request_into_another_branch_deploys_nothing_and_misspelt_tool_is_reported(repo):
@@ -214,10 +214,10 @@ def test_a_reader_whose_source_is_out_of_reach_is_not_previewed(repo, skip):
     assert (outcome.code, forecast.rows) == (0, ())
     assert "### Not previewed" in text_of(forecast)
     assert "**`web`**: this job can't read the outputs of `db`" in text_of(forecast)
-    assert ("outputs db" in repo.cluster.adapter.asked) is not bool(skip)
+    assert ("outputs db" in repo.cluster.adapter.calls) is not bool(skip)
 
 
-def test_the_comment_says_what_waits_what_is_blocked_and_what_goes_out_on_merge(repo):
+def test_comment_lists_waiting_blocked_and_automatically_deployed_stacks(repo):
     def with_facts(place):
         return replace(from_files(place), facts=Facts(is_first_deploy=False))
 
@@ -282,7 +282,7 @@ def test_changes_are_attributed_to_the_right_side(merged, base, own, anyway):
 
 
 @pytest.mark.parametrize("tools", [["fake"], ["fake", "pulumi"]])
-def test_a_stack_that_nobody_asked_for_neither_fails_nor_causes_a_comment(repo, tools):
+def test_undeclared_stack_neither_fails_nor_causes_a_comment(repo, tools):
     (repo.root / "infra").mkdir()
     project = {"infra__Pulumi.yaml": "name: infra\nruntime: yaml\n", "infra__Pulumi.dev.yaml": ""}
     no_pulumi = repo.root.parent / "bin"

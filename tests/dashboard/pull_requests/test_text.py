@@ -21,7 +21,7 @@ def test_every_form(snapshot):
     assert text_of(EVERY_FORM) == snapshot
 
 
-def test_what_only_the_default_branch_would_deploy_is_nothing_to_say():
+def test_changes_of_the_default_branch_alone_are_not_reported():
     assert text_of(forecast(anyway=(pending("web", DELETE),), shared="Makefile")) == ""
 
 
@@ -34,7 +34,7 @@ def test_a_redacted_comment_names_no_object():
 
 @pytest.mark.slow
 @for_each([*HOSTILE, *MORE])
-def test_no_name_is_more_than_text_and_nothing_looks_like_an_approval(name):
+def test_names_stay_plain_text_and_nothing_looks_like_an_approval(name):
     text = text_of(hostile(name))
     page = rendered(text)
 
@@ -66,7 +66,7 @@ def test_the_biggest_rows_give_way_those_of_the_default_branch_sooner_and_delete
     assert ("`ConfigMap/shop/old`" in text, "`ConfigMap/shop/settings`" in text) == (True, True)
 
 
-def test_stacks_for_which_there_is_no_room_are_counted_and_those_with_deletes_stay():
+def test_stacks_that_do_not_fit_are_counted_and_those_with_deletes_stay():
     rows = [pending(f"{n:0900}") for n in range(70)]
 
     text = text_of(forecast(pending("!" * TARGET_BODY_SIZE), *rows, pending("zoo", DELETE)))

@@ -38,7 +38,7 @@ def test_a_rewritten_history_is_scanned_whole(world: World) -> None:
     first = world.server.state.branches["main"]
     world.first_scan("db")
     world.server.state.force_push(first, ["web/a.yaml"])
-    world.cluster.adapter.asked.clear()
+    world.cluster.adapter.calls.clear()
     world.job("push")
     assert world.previewed() == {"db", "net", "web"}
 
@@ -46,7 +46,7 @@ def test_a_rewritten_history_is_scanned_whole(world: World) -> None:
 def test_a_branch_that_was_moved_back_by_force_is_scanned_whole(world: World) -> None:
     back = world.push("db")
     world.first_scan("web")
-    world.cluster.adapter.asked.clear()
+    world.cluster.adapter.calls.clear()
     world.server.state.branches["main"] = back
     assert world.job("push", {"forced": True}).code == 0
     assert world.previewed() == {"db", "net", "web"}
@@ -69,7 +69,7 @@ def test_a_failed_preview_is_red_and_is_looked_at_again_with_the_next_push(world
     assert (outcome.code, outcome.outputs["preview-failed"], outcome.result["outcome"]) == (1, "1", "failed")
     assert world.states["net"] == "preview-failed"
     world.push("web")
-    world.cluster.adapter.asked.clear()
+    world.cluster.adapter.calls.clear()
     world.job("push")
     assert world.previewed() == {"net", "web"}
 
@@ -102,7 +102,7 @@ def _sharded(world: World, place: Path, count: int) -> int:
     return world.command("scan", merge=[str(file) for file in files]).code
 
 
-def test_a_shard_that_is_missing_leaves_rows_that_say_so(world: World, tmp_path: Path) -> None:
+def test_missing_shard_is_reported_in_its_rows(world: World, tmp_path: Path) -> None:
     with world.workflow("schedule"):
         assert world.command("scan", shard="1/2", rows=tmp_path / "rows.json").code == 0
         outcome = world.command("scan", merge=[str(tmp_path / "rows.json")])
@@ -114,7 +114,7 @@ def test_a_shard_that_is_missing_leaves_rows_that_say_so(world: World, tmp_path:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("minutes", "state"), [(1, "in-sync"), (0, "preview-failed")])
-def test_what_was_deployed_after_a_shard_looked_at_it_is_not_as_the_shard_saw_it(
+def test_shard_result_is_discarded_if_the_stack_was_deployed_later(
     world: World, ada: Person, tmp_path: Path, minutes: int, state: str
 ) -> None:
     """Surely after it, by whatever clock, it is in sync; else nobody can tell, and the row says so."""
@@ -131,9 +131,7 @@ def test_what_was_deployed_after_a_shard_looked_at_it_is_not_as_the_shard_saw_it
     assert ("ended while the shards of the scan were running" in world.row("web").text()) == (minutes == 0)
 
 
-def test_what_was_deployed_just_before_a_shard_saw_it_in_sync_is_in_sync(
-    world: World, ada: Person, tmp_path: Path
-) -> None:
+def test_stack_deployed_just_before_its_shard_ran_is_in_sync(world: World, ada: Person, tmp_path: Path) -> None:
     """A workflow previews all stacks when its deploys are done, which may be in the same seconds."""
     world.first_scan("web")
     ada.tick(1, "**`web`**")
@@ -306,7 +304,7 @@ def test_a_scan_that_is_asked_for_is_made_though_a_push_is_scanned_first(
         world.server.faults.before("issues/update", lambda: ada.tick(1, "Scan all stacks now"))
     world.job("push")
     assert world.board.rescan
-    world.cluster.adapter.asked.clear()
+    world.cluster.adapter.calls.clear()
     assert world.job("issues", world.edited()).code == 0
     assert (world.previewed(), world.board.rescan) == ({"db", "net", "web"}, False)
 

@@ -5,7 +5,7 @@ import pytest
 from tests.dashboard.world import World
 
 
-def test_what_a_link_leads_to_is_the_stacks_too(world: World) -> None:
+def test_symlink_target_belongs_to_the_stack(world: World) -> None:
     (world.root / "db" / "parts").mkdir()
     (world.root / "db" / "shared.yaml").write_text("a: 1\n")
     (world.root / "web" / "shared.yaml").symlink_to("../db/shared.yaml")
@@ -19,7 +19,7 @@ def test_what_a_link_leads_to_is_the_stacks_too(world: World) -> None:
     assert world.previewed_for("db/other.yaml") == {"db"}
 
 
-def test_what_lies_outside_of_the_project_belongs_to_who_reads_it(world: World) -> None:
+def test_file_outside_the_project_belongs_to_the_stacks_that_read_it(world: World) -> None:
     """In a repo that holds more than the project, most pushes are of other things."""
     world.extra["GITHUB_WORKSPACE"] = str(world.root.parent)
     here = world.root.name

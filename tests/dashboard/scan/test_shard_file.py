@@ -17,7 +17,7 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
 from tests.dashboard.body.boards import HASH, PREVIEW, ROOT, SETTINGS, body, is_text, pending, some_rows
 from tests.fakes import CREATE, DELETE, DRIFT
-from tests.strategies import between, builds, dice_itself, flags, for_all, for_each, names, one_of, some
+from tests.strategies import booleans, builds, for_all, for_each, integers, names, one_of, random_generator, tuples_of
 
 REPLACE = Change("Job/shop/a", "Job", "shop/a", "replace", ("spec.replicas",), ("spec.replicas",))
 
@@ -33,8 +33,8 @@ def load(text: str) -> ShardFile | None:
     return load_as(ShardFile, text)
 
 
-def readable_rows(dice):
-    rows = some_rows(dice)
+def readable_rows(rng):
+    rows = some_rows(rng)
     return rows if is_text(rows) else []
 
 
@@ -45,7 +45,7 @@ def loaded(text: str) -> tuple[Row, ...]:
 
 
 @for_all(readable_rows, examples=10)
-def test_rows_come_back_whole(rows: list[Row]) -> None:
+def test_rows_survive_a_round_trip(rows: list[Row]) -> None:
     text = dump(part(rows))
     assert text.isascii()
     assert load(text) == part(rows)
@@ -191,8 +191,8 @@ def test_seconds_may_be_whole() -> None:
 
 ORACLE = TypeAdapter(ShardFile)
 words = one_of("pending", "in-sync", "delete", "none", "move", "conflict", HASH, "2026-03-02T08:00:00Z")
-scalars = one_of(None, flags, between(-(10**20), 10**20), one_of(0.5, -1e300, float("nan")), names, words)
-json_values = one_of(scalars, scalars, builds(list, some(scalars, 3)), lambda dice: {names(dice): scalars(dice)})
+scalars = one_of(None, booleans, integers(-(10**20), 10**20), one_of(0.5, -1e300, float("nan")), names, words)
+json_values = one_of(scalars, scalars, builds(list, tuples_of(scalars, 3)), lambda rng: {names(rng): scalars(rng)})
 
 
 def places(value: Any) -> Iterator[tuple[Any, Any]]:
@@ -203,19 +203,19 @@ def places(value: Any) -> Iterator[tuple[Any, Any]]:
             yield from places(item)
 
 
-@for_all(readable_rows, dice_itself)
-def test_whatever_is_made_of_a_shard_is_none_or_is_drawn(rows: list[Row], dice) -> None:
+@for_all(readable_rows, random_generator)
+def test_damaged_shard_is_rejected_or_can_be_drawn(rows: list[Row], rng) -> None:
     document = json.loads(dump(part([WHOLE, *rows])))
-    for _ in range(dice.randint(1, 2)):
+    for _ in range(rng.randint(1, 2)):
         known = list(places(document))
-        within, key = dice.choice(known)
-        match dice.choice(["gone", "anything", "from elsewhere"]):
+        within, key = rng.choice(known)
+        match rng.choice(["gone", "anything", "from elsewhere"]):
             case "gone":
                 del within[key]
             case "anything":
-                within[key] = json_values(dice)
+                within[key] = json_values(rng)
             case _:
-                from_there, its_key = dice.choice(known)
+                from_there, its_key = rng.choice(known)
                 within[key] = deepcopy(from_there[its_key])
     found = load(json.dumps(document))
     if found is None:
@@ -231,11 +231,11 @@ def body_of(rows: tuple[Row, ...]) -> str:
     return body(apply_scan(Board(), fresh, ROOT, known=[row.stack for row in rows], full=True).board)
 
 
-@for_all(readable_rows, dice_itself)
-def test_shards_give_the_body_of_one_scan(rows: list[Row], dice) -> None:
+@for_all(readable_rows, random_generator)
+def test_shards_give_the_body_of_one_scan(rows: list[Row], rng) -> None:
     shards: list[list[Row]] = [[], [], []]
     for row in rows:
-        shards[dice.randint(0, 2)].append(row)
+        shards[rng.randint(0, 2)].append(row)
     found = tuple(row for shard in shards for row in loaded(dump(part(shard))))
     assert body_of(found) == body_of(tuple(rows))
 

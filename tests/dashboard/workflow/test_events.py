@@ -126,7 +126,7 @@ def test_a_merge_queue_is_only_checked_even_in_the_job_that_has_token_and_cluste
     assert (good.code, "No problems in 3 stacks" in good.out) == (0, True)
     world.declare("nonsense: 1\n")
     assert world.job("merge_group", GITHUB_REF=QUEUE).code == 2
-    assert (world.server.exchanges, world.cluster.adapter.asked) == ([], [])
+    assert (world.server.exchanges, world.cluster.adapter.calls) == ([], [])
 
 
 def test_a_pull_request_is_checked_without_a_token(world: World) -> None:
@@ -147,7 +147,7 @@ def test_a_pull_request_that_takes_the_file_away_is_red(world: World) -> None:
 
 
 @pytest.mark.parametrize("lacking", ["INPUT_TOKEN", "GITHUB_REPOSITORY"])
-def test_what_lacks_is_said(world: World, lacking: str) -> None:
+def test_missing_input_is_reported(world: World, lacking: str) -> None:
     world.github = None
     outcome = world.command("resolve", **{lacking: ""})
     assert (outcome.code, outcome.result["outcome"]) == (1, "failed")

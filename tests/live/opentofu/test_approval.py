@@ -53,7 +53,7 @@ resource "shelf_item" "late" { name = terraform_data.first.id }
 """
 
 
-def test_what_differs_from_job_to_job_is_left_out_and_named_on_the_row(repo: TofuRepo) -> None:
+def test_job_specific_values_are_excluded_and_named_on_the_row(repo: TofuRepo) -> None:
     repo.environment["SLUICEWAY_SEAL_KEY"] = "a key of our own, long enough to be one"
     repo.module(SIGNED_IN, 'variable "build" { default = 1 }')
 

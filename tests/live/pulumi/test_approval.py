@@ -69,7 +69,7 @@ def test_a_program_with_random_values_is_never_deployed(repo: PulumiRepo) -> Non
     assert (done.code, done.row["outcome"], repo.items()) == (1, "moved", files)
 
 
-def test_what_is_made_inside_an_apply_goes_out_only_without_the_plan(repo: PulumiRepo) -> None:
+def test_resource_created_inside_an_apply_deploys_only_without_the_plan(repo: PulumiRepo) -> None:
     repo.python('item("db").revision.apply(lambda _: item("unseen"))')
 
     held = repo.deploy(repo.preview().row["hash"])

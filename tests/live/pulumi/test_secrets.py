@@ -66,7 +66,7 @@ def test_a_secret_that_the_provider_reads_back_unmarked_is_not_a_value_to_show(r
     assert "text" in repo.run("diff", STACK).out
 
 
-def test_what_a_program_prints_is_relayed_without_secrets_and_gives_no_command(repo: PulumiRepo) -> None:
+def test_program_output_is_relayed_without_secrets_or_workflow_commands(repo: PulumiRepo) -> None:
     repo.set_secret(SECRET)
     repo.python(
         "from base64 import b64encode",

@@ -12,8 +12,8 @@ from sluiceway.processes import Command, Outcome, Running
 from sluiceway.processes.streams import StderrFilter
 from sluiceway.recordings import Invocation, PathPlaceholders
 from sluiceway.recordings.reading import read_files
-from tests.adapters.helm.answering import world
 from tests.adapters.helm.chart.test_dependencies import hold
+from tests.adapters.helm.scripted_runner import helm_stack
 from tests.adapters.helm.test_errors import TEXTS
 
 BUILT = Outcome("exited", 0, b"Saving 1 charts\nDeleting outdated charts\n")
@@ -223,7 +223,7 @@ def test_failed_copy_fails_only_stacks_that_need_it(helm: Helm) -> None:
 
 
 def test_neither_log_nor_recording_names_the_copy(tmp_path: Path) -> None:
-    workplace = replace(world(tmp_path, {}).workplace, built=Path("/private/chart-1"))
+    workplace = replace(helm_stack(tmp_path, {}).workplace, built=Path("/private/chart-1"))
     render = HelmClient.for_stack(workplace).commands.render()
     assert render.argv[3] == "/private/chart-1"
     assert (

@@ -9,7 +9,7 @@ import pytest
 from sluiceway.adapters.helm.chart import dependencies
 from sluiceway.adapters.helm.chart.dependencies import Subchart, read_subcharts
 from sluiceway.model.reasons import Reason
-from tests.adapters.helm.answering import returns_reason
+from tests.adapters.helm.scripted_runner import returns_reason
 
 FAR = "https://example.com"
 

@@ -10,7 +10,7 @@ from sluiceway.adapters.helm.chart.charts import find_stack_charts
 from sluiceway.adapters.helm.chart.values import find_values_to_mask
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.model.stacks import Stack
-from tests.adapters.helm.answering import exited, world
+from tests.adapters.helm.scripted_runner import exited, helm_stack
 from tests.fakes import FakeRunner
 
 
@@ -27,7 +27,7 @@ from tests.fakes import FakeRunner
     ],
 )
 def test_the_check_names_line_and_cause(tmp_path: Path, text: str, line: int, cause: str) -> None:
-    workplace = world(tmp_path, {}, valuesFiles=["v.yaml"]).workplace
+    workplace = helm_stack(tmp_path, {}, valuesFiles=["v.yaml"]).workplace
     (workplace.directory / "v.yaml").write_text(text, "utf-8")
     (problem,) = check.check_files(workplace.stack, tmp_path)
     assert (problem.line, cause in problem.problem) == (line, True)
@@ -37,7 +37,7 @@ def test_the_check_names_line_and_cause(tmp_path: Path, text: str, line: int, ca
     ("file", "said"), [("v.yaml", "failed to parse v.yaml"), ("web/values.yaml", "cannot load values.yaml")]
 )
 def test_helm_failure_names_line_and_cause_in_a_later_document(tmp_path: Path, file: str, said: str) -> None:
-    workplace = world(tmp_path, {}, valuesFiles=["v.yaml"]).workplace
+    workplace = helm_stack(tmp_path, {}, valuesFiles=["v.yaml"]).workplace
     (workplace.directory / file).write_text("a: 1\n---\nb:\n\tc: 1\n")
     reason = HelmClient.for_stack(workplace).explain_failure(
         exited(f"Error: {said}: error converting YAML to JSON: \n"), "helm template"

@@ -15,9 +15,9 @@ from sluiceway.adapters.helm.crds.directory import ChartCrds
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.release import ApplyMethod
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from tests.adapters.helm.answering import returns_reason, world
+from tests.adapters.helm.builders import Tree, hook, manifest, with_keep_policy
 from tests.adapters.helm.kinds import custom, definition
-from tests.adapters.helm.made import Tree, hook, kept, manifest
+from tests.adapters.helm.scripted_runner import helm_stack, returns_reason
 
 OLD, NEW = definition("size"), definition("size", "colour")
 UNSERVED = ClusterState(unserved=frozenset({ObjectRef("example.com/v1", "Widget", "shop", "gear")}))
@@ -27,7 +27,7 @@ def deploy(root: Path, stored: Sequence[Tree], rendered: Sequence[Tree], crds: S
     """Return a deploy by Helm 4 to a cluster that has ``OLD``."""
     before, after, brought = (manifests.parse_manifests(manifest(*side), "shop") for side in (stored, rendered, crds))
     live = ClusterState({ObjectRef.of(LiveObject(OLD)): LiveObject(OLD)})
-    client = HelmClient.for_stack(world(root, {}).workplace)
+    client = HelmClient.for_stack(helm_stack(root, {}).workplace)
     return CustomKinds(
         client,
         RenderMode(),
@@ -73,13 +73,18 @@ def test_note_warns_that_a_dropped_crd_deletes_its_objects(tmp_path: Path) -> No
 
 @pytest.mark.parametrize("rendered", [[], [custom()]])
 def test_dropping_the_crd_of_a_kept_object_is_refused(tmp_path: Path, rendered: list[Tree]) -> None:
-    assert told(deploy(tmp_path, [OLD, kept(custom())], rendered)).startswith("refused: the chart's templates drop")
+    assert told(deploy(tmp_path, [OLD, with_keep_policy(custom())], rendered)).startswith(
+        "refused: the chart's templates drop"
+    )
 
 
 def test_keep_policy_is_read_from_the_live_crd(tmp_path: Path) -> None:
-    kinds = deploy(tmp_path, [kept(OLD), custom()], [custom()])
+    kinds = deploy(tmp_path, [with_keep_policy(OLD), custom()], [custom()])
     assert told(kinds).startswith("refused: the chart's templates drop")
-    assert told(replace(kinds, live=ClusterState({ObjectRef.of(LiveObject(OLD)): LiveObject(kept(OLD))}))) == ""
+    assert (
+        told(replace(kinds, live=ClusterState({ObjectRef.of(LiveObject(OLD)): LiveObject(with_keep_policy(OLD))})))
+        == ""
+    )
 
 
 def test_unserved_kind_without_a_crd_is_refused(tmp_path: Path) -> None:

@@ -2,7 +2,7 @@
 
 from sluiceway.adapters.helm.crds.merge import merge_renders
 from sluiceway.adapters.helm.manifests import parse_manifests
-from tests.adapters.helm.made import Tree, config, manifest
+from tests.adapters.helm.builders import Tree, config, manifest
 from tests.strategies import for_each
 
 A, B = config("a"), config("b")

@@ -19,9 +19,9 @@ from sluiceway.model.changes import Change
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import LOOKUP, exited, printed, world
-from tests.adapters.helm.made import Tree, config, history, hook, made, manifest, stored
+from tests.adapters.helm.builders import Tree, config, history, hook, kube_object, manifest, release_output
 from tests.adapters.helm.scenes import cluster
+from tests.adapters.helm.scripted_runner import LOOKUP, exited, helm_stack, printed
 
 HELM_3 = r"""I1225 03:54:19.912210    1365 warnings.go:110] "Warning: unknown field \"datta\""
 I1225 03:54:19.933096    1365 warnings.go:110] "Warning: unknown field \"spec.zz\""
@@ -70,15 +70,15 @@ class Upgrade:
             "helm template": printed(manifest(*self.chart)),
             "helm version": printed("v4.3.0"),
             "helm history": [self.states_before or revisions(self.states), self.states_after],
-            "helm get all": printed(stored(*self.chart, state="pending-install")),
+            "helm get all": printed(release_output(*self.chart, state="pending-install")),
             "helm upgrade": self.ended,
             LOOKUP: [cluster(*self.before), cluster(*self.after)],
         }
-        here, known = world(root, answers, **options), History(dict(enumerate(self.states.split(), 1)))
+        here, known = helm_stack(root, answers, **options), History(dict(enumerate(self.states.split(), 1)))
         start = Release("deployed", 1, items(*self.release)) if self.release else None
         plan = HelmPlan(ReleaseReadings(items(*self.chart), base=start, history=known), self.changes)
         result = returns_failure(deploy)(here.workplace, plan, repair_drift=False)
-        self.flags = next((" ".join(it.argv[7:-2]) for it in here.runner.asked if it.writes), None)
+        self.flags = next((" ".join(it.argv[7:-2]) for it in here.runner.calls if it.writes), None)
         return result
 
 
@@ -88,7 +88,7 @@ class Upgrade:
     [
         (Upgrade(), ""),
         (Upgrade(before=(A,)), "uninstall could delete objects that existed before: ConfigMap/shop/a"),
-        (Upgrade((made("Namespace"),), before=(made("Namespace"),)), "existed before: Namespace/a"),
+        (Upgrade((kube_object("Namespace"),), before=(kube_object("Namespace"),)), "existed before: Namespace/a"),
         (Upgrade((hook(A, "post-delete"),), before=(A,)), "existed before: ConfigMap/shop/a"),
         (Upgrade((hook(A, "pre-rollback"),), before=(A,)), ""),
         (Upgrade((A, B), (A,), "deployed", (A,)), ""),
@@ -132,7 +132,7 @@ def test_a_hook_that_the_deploy_replaces_anyway_does_not_stop_a_rollback() -> No
         ({"rollback": False}, (), "--wait"),
         ({"wait": False, "rollback": True}, (), ""),
         ({"createNamespace": True}, (), f"{UNDO} --create-namespace"),
-        ({"createNamespace": True}, (made("Namespace", "shop"),), UNDO),
+        ({"createNamespace": True}, (kube_object("Namespace", "shop"),), UNDO),
         ({"createNamespace": True}, (config("kube-root-ca.crt"),), UNDO),
     ],
 )
@@ -173,7 +173,10 @@ def test_failed_upgrade_reports_what_it_left(
 
 def test_failed_upgrade_reports_claims_of_a_stateful_set(tmp_path: Path) -> None:
     spec = {"replicas": 2, "volumeClaimTemplates": [{"metadata": {"name": "data"}}]}
-    chart, claim = made("StatefulSet", "db", "apps/v1", spec=spec), made("PersistentVolumeClaim", "data-db-1")
+    chart, claim = (
+        kube_object("StatefulSet", "db", "apps/v1", spec=spec),
+        kube_object("PersistentVolumeClaim", "data-db-1"),
+    )
     result = Upgrade((chart,), after=(claim,), ended=exited()).run(tmp_path)
     assert result.done == ("applied PersistentVolumeClaim/shop/data-db-1",)
 

@@ -8,8 +8,8 @@ import pytest
 from sluiceway.adapters.helm.deploy.time_limit import Undo, choose_step_timeout, find_timeout_problems
 from sluiceway.adapters.helm.deploy.upgrade import deploy
 from sluiceway.model.stacks import Stack
-from tests.adapters.helm.answering import OPTIONS
 from tests.adapters.helm.deploy.test_upgrade import at, plan
+from tests.adapters.helm.scripted_runner import OPTIONS
 
 
 @pytest.mark.parametrize(
@@ -55,5 +55,5 @@ def test_the_limit_that_a_warning_advises_is_enough(limit: int, options: dict[st
 def test_helm_gets_the_timeout_flag(tmp_path: Path) -> None:
     here = at(tmp_path)
     deploy(replace(here.workplace, minutes=20), plan(), repair_drift=False)
-    (upgrade,) = (command for command in here.runner.asked if command.writes)
+    (upgrade,) = (command for command in here.runner.calls if command.writes)
     assert upgrade.argv[-1] == "--timeout=1080s"

@@ -14,7 +14,7 @@ from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.model.changes import Change
 from sluiceway.model.results import Deployed, Failure
 from sluiceway.processes import End, Outcome
-from tests.adapters.helm.answering import LOOKUP, World, exited, printed, world
+from tests.adapters.helm.scripted_runner import LOOKUP, HelmStack, exited, helm_stack, printed
 from tests.adapters.helm.test_errors import TEXTS
 
 HERE = Path(__file__).parents[1]
@@ -60,14 +60,14 @@ def metadata(name: str) -> Outcome:
     return printed((HERE / "metadata" / f"{name}.json").read_bytes())
 
 
-def steps(here: World) -> list[str]:
+def steps(here: HelmStack) -> list[str]:
     """Return the command lines, without the readings of the release and of its objects."""
     return [line for line in here.runner.lines if not line.startswith((HISTORY, LOOKUP))]
 
 
-def at(tmp_path: Path, helm: str = "v4.3.0", ended: Outcome | None = None, **answers: Outcome) -> World:
+def at(tmp_path: Path, helm: str = "v4.3.0", ended: Outcome | None = None, **answers: Outcome) -> HelmStack:
     """Set up a stack; each of ``answers`` is a command, with a line for each space (``get_metadata``)."""
-    return world(
+    return helm_stack(
         tmp_path,
         {
             "helm template": printed(RENDER),
@@ -79,11 +79,11 @@ def at(tmp_path: Path, helm: str = "v4.3.0", ended: Outcome | None = None, **ans
     )
 
 
-def run(here: World, *, repair: bool = False, render: str = RENDER) -> Deployed | Failure:
+def run(here: HelmStack, *, repair: bool = False, render: str = RENDER) -> Deployed | Failure:
     return returns_failure(deploy)(here.workplace, plan(render), repair_drift=repair)
 
 
-def failed(here: World, *, repair: bool = False, render: str = RENDER) -> Failure:
+def failed(here: HelmStack, *, repair: bool = False, render: str = RENDER) -> Failure:
     result = run(here, repair=repair, render=render)
     assert isinstance(result, Failure)
     assert result.done == ()
@@ -106,7 +106,7 @@ def test_rollback_flag_depends_on_helm_version(tmp_path: Path, version: str, fla
     here = at(tmp_path, version)
     assert isinstance(run(here), Deployed)
     assert steps(here) == [TEMPLATE, VERSION, upgrade(flag)]
-    assert [command.argv[1] for command in here.runner.asked if command.writes] == ["upgrade"]
+    assert [command.argv[1] for command in here.runner.calls if command.writes] == ["upgrade"]
 
 
 @pytest.mark.parametrize(
@@ -140,7 +140,7 @@ def test_deploy_renders_with_validate_if_the_preview_did(tmp_path: Path) -> None
 
 
 def test_the_options_of_the_stack_are_passed(tmp_path: Path) -> None:
-    here = world(
+    here = helm_stack(
         tmp_path,
         {"helm template": printed(RENDER), "helm version": printed("v4.3.0"), "helm upgrade": printed()},
         chart="oci://example.com/web",
@@ -169,7 +169,7 @@ def test_result_lists_all_applied_and_deleted_objects(tmp_path: Path) -> None:
 def test_secrets_of_the_new_render_are_masked_before_the_upgrade(tmp_path: Path) -> None:
     here = at(tmp_path)
     run(here)
-    assert steps(here)[here.concealed[CANARY] :] == [VERSION, upgrade("--rollback-on-failure")]
+    assert steps(here)[here.masked[CANARY] :] == [VERSION, upgrade("--rollback-on-failure")]
 
 
 def test_chart_values_are_masked_before_the_first_command(tmp_path: Path) -> None:
@@ -177,7 +177,7 @@ def test_chart_values_are_masked_before_the_first_command(tmp_path: Path) -> Non
     (here.workplace.directory / "web" / "values.yaml").write_text("password: v4lue-of-the-chart\n")
     here.runner.answers = {"helm template": exited()}
     failed(here)
-    assert here.concealed["v4lue-of-the-chart"] == 0
+    assert here.masked["v4lue-of-the-chart"] == 0
 
 
 # what deploys nothing

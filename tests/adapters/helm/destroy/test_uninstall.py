@@ -12,13 +12,13 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting.deadline import Deadline
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed
-from tests.adapters.helm.answering import World, printed, world
+from tests.adapters.helm.scripted_runner import HelmStack, helm_stack, printed
 
 METADATA = {"name": "data", "namespace": "shop", "uid": "1", "deletionTimestamp": "2026-01-01T00:00:00Z"}
 BLOCKED = LiveObject({"apiVersion": "v1", "kind": "ConfigMap", "metadata": METADATA})
 
 
-def destroy(stack: World, monkeypatch: pytest.MonkeyPatch, *polls: list[LiveObject] | Reason) -> Deployed:
+def destroy(stack: HelmStack, monkeypatch: pytest.MonkeyPatch, *polls: list[LiveObject] | Reason) -> Deployed:
     """Destroy an uninstalled release. Each poll finds objects or fails, and the time is up after the last."""
     pending = list(polls)
 
@@ -35,12 +35,12 @@ def destroy(stack: World, monkeypatch: pytest.MonkeyPatch, *polls: list[LiveObje
     return uninstall.destroy(stack.workplace, plan)
 
 
-def release_in_state(root: Path, state: str) -> World:
+def release_in_state(root: Path, state: str) -> HelmStack:
     history = printed(json.dumps([{"revision": 1, "status": state}]))
-    return world(root, {"helm history": history, "helm uninstall": printed()})
+    return helm_stack(root, {"helm history": history, "helm uninstall": printed()})
 
 
-def has_removed_history(stack: World) -> bool:
+def has_removed_history(stack: HelmStack) -> bool:
     return any(line.startswith("helm uninstall") for line in stack.runner.lines)
 
 

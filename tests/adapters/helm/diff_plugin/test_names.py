@@ -11,9 +11,9 @@ from sluiceway.adapters.helm.diff_plugin.structured import Entry, parse_structur
 from sluiceway.model.paths import Path, Segment, write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import changed_paths, get_at_path, is_same_tree, leaf_paths
+from tests.adapters.helm.builders import maps, trees
 from tests.adapters.helm.loss_table import VERSIONS, Loss, losses, objects
-from tests.adapters.helm.made import maps, trees
-from tests.strategies import between, for_all, for_each, text_of
+from tests.strategies import for_all, for_each, integers, text_of
 
 DIGITS = frozenset("0123456789")
 
@@ -161,7 +161,7 @@ def test_key_and_index_are_distinguished_when_a_map_becomes_a_list() -> None:
 
 
 KEYS = ["", "a", "b", "a.b", ".a", "a.", ".", "a..b", "0", "1", "01", "[0]", "a[0]", "[", "a]", "é"]
-TREES = trees(between(0, 3), KEYS)
+TREES = trees(integers(0, 3), KEYS)
 
 
 @for_all(maps(TREES, KEYS, 1), maps(TREES, KEYS))

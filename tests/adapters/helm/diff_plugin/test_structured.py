@@ -4,10 +4,10 @@ from typing import Any
 
 from sluiceway.adapters.helm.diff_plugin.structured import Entry, Field, parse_structured_diff
 from sluiceway.model.reasons import Reason
-from tests.adapters.helm.answering import returns_reason
+from tests.adapters.helm.builders import any_bytes, any_unicode, combine_cases, maps, trees
 from tests.adapters.helm.loss_table import LOSSES, VERSIONS, Loss, losses, readme
-from tests.adapters.helm.made import any_bytes, any_unicode, crossed, maps, trees
-from tests.strategies import between, builds, for_all, for_each, one_of, some, text_of
+from tests.adapters.helm.scripted_runner import returns_reason
+from tests.strategies import builds, for_all, for_each, integers, one_of, text_of, tuples_of
 
 CANARY = "c4n4ry-v4lue"
 MASK = re.compile(r"# \([0-9]+ bytes\)")
@@ -81,7 +81,7 @@ def test_entries_have_standard_addresses(version: str) -> None:
 
 
 @for_each(
-    crossed(
+    combine_cases(
         zip(VERSIONS),
         [
             ("list-of-lists", "Widget.losses.example.com/losses-list-of-lists/a"),
@@ -171,7 +171,7 @@ def test_invalid_text_name_is_refused(text: str) -> None:
     assert "the name of an object" in refusal({"name": text, "changeType": "MODIFY"}).text
 
 
-@for_each(crossed(zip(["name", "apiVersion", "kind"]), zip([None, "", "a\nb", "\x1b[0m", 1, True, [], {}])))
+@for_each(combine_cases(zip(["name", "apiVersion", "kind"]), zip([None, "", "a\nb", "\x1b[0m", 1, True, [], {}])))
 def test_an_entry_that_names_no_object_is_refused(field: str, value: Any) -> None:
     assert refusal(entry(**{field: value})).kind == "unreadable-output"
 
@@ -306,10 +306,10 @@ def test_a_number_that_go_never_prints_is_refused(word: str) -> None:
     assert "a list in JSON" in refusal(output(entry()).replace(f'"{CANARY}"'.encode(), word.encode())).text
 
 
-_JSON = trees(one_of(None, True, between(-9, 9), 1.5, float("nan"), any_unicode), sorted(entry()))
+_JSON = trees(one_of(None, True, integers(-9, 9), 1.5, float("nan"), any_unicode), sorted(entry()))
 
 
-@for_all(some(one_of(_JSON, builds(lambda found: entry(**found), maps(_JSON, sorted(entry())))), 2), examples=50)
+@for_all(tuples_of(one_of(_JSON, builds(lambda found: entry(**found), maps(_JSON, sorted(entry())))), 2), examples=50)
 def test_arbitrary_entries_are_parsed_or_refused(printed: list[Any]) -> None:
     found = returns_reason(parse_structured_diff)(output(*printed), "t")
     assert isinstance(found, Reason) or len({it.address for it in found}) == len(found)

@@ -12,9 +12,9 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.paths import write_path
 from sluiceway.model.reasons import Reason
 from sluiceway.model.trees import changed_paths, is_same_tree
-from tests.adapters.helm.answering import returns_reason
+from tests.adapters.helm.builders import any_bytes, combine_cases, maps, trees
 from tests.adapters.helm.loss_table import VERSIONS, Loss, losses
-from tests.adapters.helm.made import any_bytes, crossed, maps, trees
+from tests.adapters.helm.scripted_runner import returns_reason
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS, dump
 from tests.strategies import for_all, for_each, one_of, text_of
 
@@ -164,15 +164,15 @@ def test_renamed_object_is_removed_and_added() -> None:
 BODIES = maps(trees(one_of(None, True, 7, 2**63, *HOSTILE_TEXTS), HOSTILE_TEXTS), ("spec", *HOSTILE_TEXTS))
 
 
-def object_pairs(dice: Random) -> list[tuple[Tree | None, Tree | None]]:
+def object_pairs(rng: Random) -> list[tuple[Tree | None, Tree | None]]:
     """Draw both sides of some objects; one side may be missing."""
     pairs = []
-    for name in "abc"[: dice.randrange(4)]:
-        version, kind = dice.choice([("v1", "ConfigMap"), ("apps/v1", "Deployment"), ("e.com/v1", "W")])
-        metadata = {"name": name, **dice.choice([{}, {"namespace": "other"}])}
-        before = {**BODIES(dice), "apiVersion": version, "kind": kind, "metadata": metadata}
-        after = {**before, "spec": BODIES(dice)}
-        pairs.append(dice.choice([(before, after), (before, after), (before, None), (None, after)]))
+    for name in "abc"[: rng.randrange(4)]:
+        version, kind = rng.choice([("v1", "ConfigMap"), ("apps/v1", "Deployment"), ("e.com/v1", "W")])
+        metadata = {"name": name, **rng.choice([{}, {"namespace": "other"}])}
+        before = {**BODIES(rng), "apiVersion": version, "kind": kind, "metadata": metadata}
+        after = {**before, "spec": BODIES(rng)}
+        pairs.append(rng.choice([(before, after), (before, after), (before, None), (None, after)]))
     return pairs
 
 
@@ -232,7 +232,7 @@ def test_empty_output_has_no_entries(content: str) -> None:
 # Secrets
 
 
-@for_all(maps(lambda dice: (dice.choice("-+R"), dice.randint(1, 99)), "abc"))
+@for_all(maps(lambda rng: (rng.choice("-+R"), rng.randint(1, 99)), "abc"))
 def test_secret_length_is_neither_shown_nor_compared(data: dict[str, tuple[str, int]]) -> None:
     before, after = (
         {
@@ -285,7 +285,7 @@ def test_unmasked_secret_value_is_refused(value: Any) -> None:
     assert CANARY not in repr(reason)
 
 
-@for_each(crossed(zip(["old", "new"]), zip(["parsing", "encoding"])))
+@for_each(combine_cases(zip(["old", "new"]), zip(["parsing", "encoding"])))
 def test_error_printed_instead_of_a_secret_is_dropped(side: str, word: str) -> None:
     error = f"Error {word} {side} secret: {CANARY}: {{"
     good = dump(secret({"k": "++++++++ # (3 bytes)"}))

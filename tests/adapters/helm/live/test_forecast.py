@@ -27,9 +27,18 @@ from sluiceway.adapters.kubernetes.wording import describe_fields
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
-from tests.adapters.helm.answering import LOOKUP, answered_by, printed, returns_reason, world
-from tests.adapters.helm.made import OURS, Tree, any_unicode, config, kept, made, manifest, trees
-from tests.strategies import between, for_all, one_of
+from tests.adapters.helm.builders import (
+    RELEASE_ANNOTATIONS,
+    Tree,
+    any_unicode,
+    config,
+    kube_object,
+    manifest,
+    trees,
+    with_keep_policy,
+)
+from tests.adapters.helm.scripted_runner import LOOKUP, helm_stack, printed, returns_reason, scripted_client
+from tests.strategies import for_all, integers, one_of
 
 HELM, HAND = "helm", "kubectl-edit"
 BOTH = pytest.mark.parametrize("server_side", [False, True])
@@ -37,7 +46,7 @@ BOTH = pytest.mark.parametrize("server_side", [False, True])
 
 @pytest.fixture(scope="module")
 def client(tmp_path_factory: pytest.TempPathFactory) -> HelmClient:
-    return HelmClient.for_stack(world(tmp_path_factory.mktemp("forecast"), {}).workplace)
+    return HelmClient.for_stack(helm_stack(tmp_path_factory.mktemp("forecast"), {}).workplace)
 
 
 def held(*paths: str) -> Tree:
@@ -49,7 +58,7 @@ def held(*paths: str) -> Tree:
     return fields
 
 
-def there(tree: Tree, helm: str = "", hand: str = "", marks: Any = OURS, uid: str = "1") -> ClusterState:
+def there(tree: Tree, helm: str = "", hand: str = "", marks: Any = RELEASE_ANNOTATIONS, uid: str = "1") -> ClusterState:
     """Return a cluster with that object, of which helm and a person hold some paths."""
     (item,) = manifests.parse_manifests(manifest(tree), "shop")
     entries = [(HELM, "Apply", helm), (HAND, "Update", hand)]
@@ -79,7 +88,7 @@ def lines(changes: Any) -> list[str]:
 
 
 def workload(**spec: Any) -> Tree:
-    return made("Deployment", api_version="apps/v1", spec={"paused": True, **spec})
+    return kube_object("Deployment", api_version="apps/v1", spec={"paused": True, **spec})
 
 
 @BOTH
@@ -91,14 +100,14 @@ def test_takeover_lists_the_fields_that_change(client: HelmClient, server_side: 
 
 
 def test_foreign_object_is_neither_taken_over_nor_deleted(client: HelmClient) -> None:
-    other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
+    other = there(config(), marks={**RELEASE_ANNOTATIONS, "meta.helm.sh/release-namespace": "mall"})
     assert "kubectl label configmap/a" in seen(client, None, config(), there(config(), marks={})).next_step
     for before, after in ((None, config()), (config(), config(a="b")), (config(), None)):
         assert "belongs to the release mall/web" in seen(client, before, after, other).what
 
 
 def test_only_an_install_is_advised_to_name_the_owning_release(client: HelmClient) -> None:
-    other = there(config(), marks={**OURS, "meta.helm.sh/release-namespace": "mall"})
+    other = there(config(), marks={**RELEASE_ANNOTATIONS, "meta.helm.sh/release-namespace": "mall"})
     assert "set `release: web` and `namespace: mall`" in seen(client, None, config(), other).next_step
     assert seen(client, config(), config(a="b"), other).next_step == ERRORS["not-owned"].next
     of_helm = Reason("tool-error", "", names={"owner": "old"}, id="not-owned")
@@ -119,7 +128,7 @@ def test_server_default_that_the_chart_starts_to_set_is_not_drift(client: HelmCl
 
 @BOTH
 def test_drift_that_blocks_the_chart_is_reported_with_its_owner(client: HelmClient, server_side: bool) -> None:
-    chart, by_hand = (made("Service", spec={"ports": [{"name": "http", "port": port}]}) for port in (80, 81))
+    chart, by_hand = (kube_object("Service", spec={"ports": [{"name": "http", "port": port}]}) for port in (80, 81))
     live = there(by_hand, hand='spec.ports.k:{"port":81}.port spec.ports.k:{"port":81}.name')
     ours = seen(client, chart, chart, live, server_side)
     found, of_another = (
@@ -136,8 +145,8 @@ def test_drift_that_blocks_the_chart_is_reported_with_its_owner(client: HelmClie
 
 
 def test_keep_policy_is_read_from_the_live_object(client: HelmClient) -> None:
-    assert lines(seen(client, kept(config()), None, there(config())).changes) == ["delete"]
-    assert lines(seen(client, config(), None, there(kept(config()))).changes) == ["forget"]
+    assert lines(seen(client, with_keep_policy(config()), None, there(config())).changes) == ["delete"]
+    assert lines(seen(client, config(), None, there(with_keep_policy(config()))).changes) == ["forget"]
 
 
 @pytest.mark.parametrize(
@@ -186,11 +195,11 @@ def test_dropped_field_owned_by_others_stays_only_server_side(client: HelmClient
 def test_patch_that_drops_a_map_removes_keys_of_other_managers(
     client: HelmClient, kind: str, without: Tree, server_side: bool
 ) -> None:
-    filled, bare = made(kind, data={"a": "YQ=="}), made(kind, **without)
-    live = there(made(kind, data={"a": "YQ==", "theirs": "YQ=="}), "data.a", "data.theirs")
+    filled, bare = kube_object(kind, data={"a": "YQ=="}), kube_object(kind, **without)
+    live = there(kube_object(kind, data={"a": "YQ==", "theirs": "YQ=="}), "data.a", "data.theirs")
     assert ("IS REMOVED" in str(seen(client, filled, bare, live, server_side).field_notes)) != server_side
     assert bool(seen(client, bare, filled, live, server_side).damaged_by_rollback) != server_side
-    assert seen(client, filled, made(kind, data={}), live, server_side).changes == ()
+    assert seen(client, filled, kube_object(kind, data={}), live, server_side).changes == ()
     assert bool(seen(client, bare, bare, live, server_side).false_drift) == (server_side and bool(without))
 
 
@@ -202,7 +211,7 @@ def test_empty_atomic_map_conflicts_with_the_manager_that_filled_it(client: Helm
 
 
 def test_value_left_by_failed_revision_in_custom_resource_is_drift(client: HelmClient) -> None:
-    code, live = (made("Widget", api_version="a.io/v1", spec={"size": it}) for it in (1, 2))
+    code, live = (kube_object("Widget", api_version="a.io/v1", spec={"size": it}) for it in (1, 2))
     assert lines(seen(client, code, code, there(live, helm="spec.size"), False).drift_missed_by_plugin) == [
         "update spec.size"
     ]
@@ -214,22 +223,25 @@ def test_claim_deleted_with_its_stateful_set_is_named_and_blocks_rollback(client
         "volumeClaimTemplates": [{"metadata": {"name": "d"}}],
         "persistentVolumeClaimRetentionPolicy": {"whenDeleted": policy},
     }
-    code, live = made("StatefulSet", "db", "apps/v1", spec=spec), there(made("PersistentVolumeClaim", "d-db-0"))
+    code, live = (
+        kube_object("StatefulSet", "db", "apps/v1", spec=spec),
+        there(kube_object("PersistentVolumeClaim", "d-db-0")),
+    )
     first = ReleaseReadings(manifests.parse_manifests(manifest(code), "shop"), live=live)
     said = (seen(client, code, None, live).object_notes, find_rollback_blocker(client, first, Forecast()))
     assert ["d-db-0" in str(it) for it in said] == [policy == "Delete"] * 2
 
 
 def test_no_key_of_a_secret_is_named(client: HelmClient) -> None:
-    code, live = (made("Secret", data={"hidden": value}) for value in ("YQ==", "Yg=="))
+    code, live = (kube_object("Secret", data={"hidden": value}) for value in ("YQ==", "Yg=="))
     found = seen(client, code, code, there(live, hand="data.hidden"))
     assert (lines(found.conflicts), "hidden" in f"{found}{found.blocker}") == (["update data"], False)
 
 
 def test_list_items_are_matched_by_key_and_a_missing_one_is_drift(client: HelmClient) -> None:
     udp, tcp, web = {"port": 53, "protocol": "UDP"}, {"port": 53}, {"port": 80}
-    code = made("Service", spec={"ports": [udp, tcp, web]})
-    live = made("Service", spec={"ports": [{**web, "protocol": "TCP"}, udp]})
+    code = kube_object("Service", spec={"ports": [udp, tcp, web]})
+    live = kube_object("Service", spec={"ports": [{**web, "protocol": "TCP"}, udp]})
     found = seen(client, code, code, there(live, helm='spec.ports.k:{"port":53,"protocol":"UDP"}.port'), False)
     assert (lines(found.drift_missed_by_plugin), found.reverted_drift) == (["update spec.ports[1]"], ())
 
@@ -238,7 +250,9 @@ def test_list_items_are_matched_by_key_and_a_missing_one_is_drift(client: HelmCl
 def test_field_added_to_custom_resource_by_the_server_is_not_drift(
     client: HelmClient, by: str, drift: list[str]
 ) -> None:
-    code, live = (made("Widget", api_version="a.io/v1", spec={"rules": [{"a": 1, **it}]}) for it in ({}, {"more": 1}))
+    code, live = (
+        kube_object("Widget", api_version="a.io/v1", spec={"rules": [{"a": 1, **it}]}) for it in ({}, {"more": 1})
+    )
     assert lines(seen(client, code, code, there(live, **{by: "spec.rules"})).drift_missed_by_plugin) == drift
 
 
@@ -246,7 +260,7 @@ def test_field_added_to_custom_resource_by_the_server_is_not_drift(
     ("after", "now"),
     [
         (None, there(config(a="1"), uid="2")),
-        (None, there(kept(config(a="1")))),
+        (None, there(with_keep_policy(config(a="1")))),
         (config(a="2"), there(config(a="3"), hand="data.a")),
     ],
 )
@@ -262,18 +276,18 @@ def test_live_change_after_the_preview_is_reported_as_moved(
     assert returns_failure(check_cluster)(client, plan, ReleaseReadings(live=now)).moved
 
 
-TREES = trees(one_of(None, True, False, between(-2, 2), "", "a", "1m"), ["a", "data", "limits"])
+TREES = trees(one_of(None, True, False, integers(-2, 2), "", "a", "1m"), ["a", "data", "limits"])
 
 
 @for_all(TREES, TREES, one_of("", "spec", "spec.a", 'spec.k:{"a":1}.a'))
 def test_arbitrary_tree_equals_itself_and_compares_with_any_other(one: Any, other: Any, hand: str) -> None:
-    client = answered_by({})
-    code = made("Service", spec=one)
-    assert not isinstance(seen(client, code, code, there(made("Service", spec=other), hand=hand)), Reason)
+    client = scripted_client({})
+    code = kube_object("Service", spec=one)
+    assert not isinstance(seen(client, code, code, there(kube_object("Service", spec=other), hand=hand)), Reason)
     assert all(it.is_equal for it in manifest_fields(code, LiveObject(code)))
 
 
-@for_all(between(1, 10**6), one_of(("", 1000, "m"), ("Gi", 1024, "Mi"), ("e3", 1, "k")), between(0, 1))
+@for_all(integers(1, 10**6), one_of(("", 1000, "m"), ("Gi", 1024, "Mi"), ("e3", 1, "k")), integers(0, 1))
 def test_quantities_in_different_units_are_equivalent(number: int, units: tuple[str, int, str], off: int) -> None:
     large, factor, small = units
     code, live = ({"limits": {"cpu": it}} for it in (f"{number}{large}", f"{number * factor + off}{small}"))
@@ -287,7 +301,7 @@ def test_lookup_round_trips_any_string_and_refuses_malformed_lines(text: str, ot
     line = json.dumps({"name": name, "object": config(a=text)} if other is None else other, ensure_ascii=False)
     with TemporaryDirectory() as private:
         found = returns_reason(lookup.read_live_objects)(
-            answered_by({LOOKUP: printed(f"    {line}\n")}, Path(private)), [named]
+            scripted_client({LOOKUP: printed(f"    {line}\n")}, Path(private)), [named]
         )
     assert found.get(named).tree["data"] == {"a": text} if other is None else isinstance(found, Reason)
 

@@ -6,8 +6,8 @@ from typing import Any
 from sluiceway.adapters.helm import manifests
 from sluiceway.adapters.helm.comparison import compare, to_changes
 from sluiceway.model.changes import Change, ShownValue
-from tests.adapters.helm import made
-from tests.adapters.helm.made import Tree, config, crossed, hook, kept
+from tests.adapters.helm import builders
+from tests.adapters.helm.builders import Tree, combine_cases, config, hook, with_keep_policy
 from tests.strategies import for_each
 
 CANARY = "c4n4ry-v4lue"
@@ -16,7 +16,7 @@ CANARY = "c4n4ry-v4lue"
 def row(
     before: list[Tree], after: list[Tree], shows: Callable[[str], bool] = lambda _path: False
 ) -> tuple[Change, ...]:
-    sides = [manifests.parse_manifests(made.manifest(*trees), "shop") for trees in (before, after)]
+    sides = [manifests.parse_manifests(builders.manifest(*trees), "shop") for trees in (before, after)]
     return to_changes(compare(*sides), shows, lambda _named: None)
 
 
@@ -33,7 +33,7 @@ OLD, NEW = config("a", k="one", same="s"), config("a", k="two", same="s")
         ([OLD], [], "delete ConfigMap/shop/a"),
         ([OLD], [NEW], "update ConfigMap/shop/a data.k"),
         ([hook(OLD)], [], "forget ConfigMap/shop/a"),
-        ([kept(OLD)], [], "forget ConfigMap/shop/a"),
+        ([with_keep_policy(OLD)], [], "forget ConfigMap/shop/a"),
     ]
 )
 def test_difference_gives_one_change(before: list[Tree], after: list[Tree], line: str) -> None:
@@ -57,14 +57,14 @@ def test_equal_sides_give_no_changes() -> None:
     ]
 )
 def test_removal_and_new_item_are_one_path_but_new_map_lists_its_leaves(before, after, paths) -> None:
-    sides = ([made.made(spec={"a": 1, **side})] for side in (before, after))
+    sides = ([builders.kube_object(spec={"a": 1, **side})] for side in (before, after))
     assert lines(row(*sides)) == [f"update ConfigMap/shop/a {paths}"]
 
 
 # kinds of the cluster
 
 
-CRD = made.made(
+CRD = builders.kube_object(
     "CustomResourceDefinition",
     "widgets.example.com",
     "apiextensions.k8s.io/v1",
@@ -73,7 +73,7 @@ CRD = made.made(
 
 
 def widget(value: str, name: str = "x") -> Tree:
-    return made.made("Widget", name, "example.com/v1", spec={"a": value})
+    return builders.kube_object("Widget", name, "example.com/v1", spec={"a": value})
 
 
 def test_cluster_scoped_custom_object_has_no_namespace() -> None:
@@ -81,7 +81,7 @@ def test_cluster_scoped_custom_object_has_no_namespace() -> None:
     assert lines(changes) == ["update Widget.example.com/x spec.a"]
 
 
-@for_each(crossed([([], [CRD]), ([CRD], [])], zip(["1", "2"])))
+@for_each(combine_cases([([], [CRD]), ([CRD], [])], zip(["1", "2"])))
 def test_adding_or_dropping_a_crd_keeps_the_address_of_its_object(
     before: list[Tree], after: list[Tree], value: str
 ) -> None:
@@ -102,7 +102,7 @@ def test_namespaced_custom_object_keeps_its_namespace() -> None:
 HOOKS = [(OLD, NEW, OLD, OLD), (OLD, OLD, OLD, NEW), (OLD, NEW, OLD, NEW)]
 
 
-@for_each(crossed(HOOKS, zip(["plain", "hook"])))
+@for_each(combine_cases(HOOKS, zip(["plain", "hook"])))
 def test_change_of_hook_or_plain_object_with_same_name_is_shown(
     plain: Tree, new_plain: Tree, of_hook: Tree, new_hook: Tree, first: str
 ) -> None:
@@ -142,7 +142,7 @@ def test_adding_or_dropping_one_of_two_objects_with_same_name_is_shown(
 @for_each(["annotations", "labels"])
 def test_null_in_a_string_map_is_a_change(key: str) -> None:
     texts: list[dict[str, Any]] = [{key: {"x": "1"}}, {key: {"x": "1", "y": None}}]
-    plain, null = (made.made(**text) for text in texts)
+    plain, null = (builders.kube_object(**text) for text in texts)
     assert lines(row([plain], [null])) == [f"update ConfigMap/shop/a metadata.{key}.y"]
     assert lines(row([null], [plain])) == [f"update ConfigMap/shop/a metadata.{key}.y"]
     assert lines(row([null], [null])) == []
@@ -155,7 +155,7 @@ def test_a_null_in_data_is_shown(before: Tree, after: Tree) -> None:
 
 
 def test_other_nulls_are_ignored() -> None:
-    before, after = made.made(spec={"a": 1}), made.made(spec={"a": 1, "b": None, "data": None})
+    before, after = builders.kube_object(spec={"a": 1}), builders.kube_object(spec={"a": 1, "b": None, "data": None})
     changes = row([before], [after])
     assert lines(changes) == []
 
@@ -181,13 +181,16 @@ def test_no_value_is_shown_that_is_not_asked_for() -> None:
 
 
 SECRETS = [
-    (made.made("Secret", stringData={"k": CANARY}), made.made("Secret", stringData={"k": "other"})),
-    (made.made("Secret", data={"k": "QUFBQQ=="}), made.made("Secret", data={"k": "QkJCQg=="})),
-    (made.made("Secret", data={"k": "QUFBQQ=="}), made.made("Secret", stringData={CANARY: "x"})),
-    (made.made("Secret", data={"k": 1234}), made.made("Secret", data={"k": 5678})),
-    (made.made("Secret", stringData={"k": "1234"}), made.made("Secret", stringData={"k": 1234})),
-    (made.made("Secret", data={"k": "QUFBQQ=="}), made.made("Secret", data={"k": "QUFB QQ=="})),
-    (made.made("Secret", data={"k": None}), made.made("Secret", data={})),
+    (
+        builders.kube_object("Secret", stringData={"k": CANARY}),
+        builders.kube_object("Secret", stringData={"k": "other"}),
+    ),
+    (builders.kube_object("Secret", data={"k": "QUFBQQ=="}), builders.kube_object("Secret", data={"k": "QkJCQg=="})),
+    (builders.kube_object("Secret", data={"k": "QUFBQQ=="}), builders.kube_object("Secret", stringData={CANARY: "x"})),
+    (builders.kube_object("Secret", data={"k": 1234}), builders.kube_object("Secret", data={"k": 5678})),
+    (builders.kube_object("Secret", stringData={"k": "1234"}), builders.kube_object("Secret", stringData={"k": 1234})),
+    (builders.kube_object("Secret", data={"k": "QUFBQQ=="}), builders.kube_object("Secret", data={"k": "QUFB QQ=="})),
+    (builders.kube_object("Secret", data={"k": None}), builders.kube_object("Secret", data={})),
 ]
 
 
@@ -201,12 +204,12 @@ def test_secret_path_ends_at_data_and_shows_no_value(before: Tree, after: Tree) 
 
 
 def test_moving_data_to_string_data_is_not_a_change() -> None:
-    changes = row([SECRETS[1][0]], [made.made("Secret", stringData={"k": "AAAA"})])
+    changes = row([SECRETS[1][0]], [builders.kube_object("Secret", stringData={"k": "AAAA"})])
     assert lines(changes) == []
 
 
 def test_secret_kind_of_another_group_is_an_ordinary_object() -> None:
-    before, after = (made.made("Secret", api_version="example.com/v1", data={"k": it}) for it in "ab")
+    before, after = (builders.kube_object("Secret", api_version="example.com/v1", data={"k": it}) for it in "ab")
     shown: Any = row([before], [after], shows=lambda _path: True)[0]
     assert shown.changed_keys == ("data.k",)
     assert shown.values == (ShownValue("data.k", "a", "b"),)

@@ -7,8 +7,8 @@ import pytest
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.preview import notes
 from sluiceway.adapters.helm.release import Release, parse_release
-from tests.adapters.helm.answering import printed, world
-from tests.adapters.helm.made import made, manifest
+from tests.adapters.helm.builders import kube_object, manifest
+from tests.adapters.helm.scripted_runner import helm_stack, printed
 
 IMAGE = '{ ? "image": { ? "tag": ,  },  }'
 
@@ -30,10 +30,10 @@ IMAGE = '{ ? "image": { ? "tag": ,  },  }'
 def test_stored_values_missing_from_values_files_are_named(
     tmp_path: Path, given: str, file: str, is_helm_3: bool, lost: str
 ) -> None:
-    workplace = world(tmp_path, {}, valuesFiles=["ours.yaml"]).workplace
+    workplace = helm_stack(tmp_path, {}, valuesFiles=["ours.yaml"]).workplace
     (workplace.directory / "ours.yaml").write_text(file)
     start = parse_release(
-        printed(f"deployed 3 {given}\n{manifest(made('Secret', stringData={'HIDDEN': 'x'}))}").stdout, "shop"
+        printed(f"deployed 3 {given}\n{manifest(kube_object('Secret', stringData={'HIDDEN': 'x'}))}").stdout, "shop"
     )
     assert isinstance(start, Release)
     said = "".join(notes.dropped_value_notes(HelmClient.for_stack(workplace), start, is_helm_3=is_helm_3))

@@ -10,9 +10,18 @@ import pytest
 
 from sluiceway.model.sealing import UNSEALED
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import printed
-from tests.adapters.helm.made import OURS, Tree, config, history, hook, made, manifest, stored
+from tests.adapters.helm.builders import (
+    RELEASE_ANNOTATIONS,
+    Tree,
+    config,
+    history,
+    hook,
+    kube_object,
+    manifest,
+    release_output,
+)
 from tests.adapters.helm.scenes import LOOKUP, NEW, OLD, DriftScene, PreviewScene, cluster
+from tests.adapters.helm.scripted_runner import printed
 
 THIRD = config("a", k="three")
 
@@ -21,12 +30,17 @@ def uids(*found: str, of: Sequence[Tree] = ()) -> Outcome:
     """Return a cluster that has the key, and then these objects, with those uids."""
     pairs = zip([config("kube-root-ca.crt"), *of], found, strict=False)
     return cluster(
-        *({**tree, "metadata": {**tree["metadata"], "uid": uid, "annotations": OURS}} for tree, uid in pairs)
+        *(
+            {**tree, "metadata": {**tree["metadata"], "uid": uid, "annotations": RELEASE_ANNOTATIONS}}
+            for tree, uid in pairs
+        )
     )
 
 
 def sealed(root: Path, before: list[Tree], after: list[Tree], *found: str, **more: Any) -> str:
-    scene = PreviewScene(Path(mkdtemp(dir=root)), release=printed(stored(*before)), render=printed(manifest(*after)))
+    scene = PreviewScene(
+        Path(mkdtemp(dir=root)), release=printed(release_output(*before)), render=printed(manifest(*after))
+    )
     row = replace(scene, live=uids(*found, of=before), **more).row()
     assert row.seals is not None
     return row.seals.over(row.diff.changes)
@@ -59,14 +73,14 @@ def test_seal_of_a_delete_covers_its_uid_and_the_replacing_hook(tmp_path: Path) 
 
 @pytest.mark.slow
 def test_seal_of_a_secret_is_salted_with_its_live_uid(tmp_path: Path) -> None:
-    before, after = ([made("Secret", stringData={"p": value})] for value in ("one", "two"))
+    before, after = ([kube_object("Secret", stringData={"p": value})] for value in ("one", "two"))
     assert sealed(tmp_path, before, after, "key", "1") != sealed(tmp_path, before, after, "key", "2")
 
 
 def test_seal_of_a_failed_release_covers_all_objects(tmp_path: Path) -> None:
     failed = printed(history((1, "failed")))
     one, other = (
-        sealed(tmp_path, [], [it], "key", release=printed(stored(it, state="failed")), history=failed)
+        sealed(tmp_path, [], [it], "key", release=printed(release_output(it, state="failed")), history=failed)
         for it in (NEW, THIRD)
     )
     assert one != other

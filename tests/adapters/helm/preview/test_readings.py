@@ -14,10 +14,17 @@ from sluiceway.model.reasons import Kind
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome
 from sluiceway.processes.streams import StderrFilter
-from tests.adapters.helm.answering import exited, printed
-from tests.adapters.helm.made import MISSING, Tree, config, crossed, hook, made, manifest, stored
+from tests.adapters.helm.builders import (
+    RELEASE_NOT_FOUND,
+    Tree,
+    combine_cases,
+    config,
+    hook,
+    kube_object,
+    manifest,
+    release_output,
+)
 from tests.adapters.helm.scenes import (
-    AGAIN,
     CANARY,
     CHART,
     LOOKUP,
@@ -25,9 +32,11 @@ from tests.adapters.helm.scenes import (
     OLD,
     RELEASE,
     RENDER,
-    WHICH,
+    RENDER_UPGRADE,
+    SHORT_VERSION,
     PreviewScene,
 )
+from tests.adapters.helm.scripted_runner import exited, printed
 from tests.strategies import for_each
 
 
@@ -55,15 +64,19 @@ RENDERS = "--dry-run=server"
 
 def test_stack_in_sync_needs_one_render_and_no_lookup(scene: PreviewScene) -> None:
     assert scene.row().diff.changes == ()
-    assert scene.runner.lines == [WHICH, GET, f"{AGAIN} {RENDERS}"]
-    assert [event for event in scene.events if not event.startswith("conceal")] == [RELEASE, WHICH, AGAIN]
+    assert scene.runner.lines == [SHORT_VERSION, GET, f"{RENDER_UPGRADE} {RENDERS}"]
+    assert [event for event in scene.events if not event.startswith("conceal")] == [
+        RELEASE,
+        SHORT_VERSION,
+        RENDER_UPGRADE,
+    ]
 
 
 def test_version_and_values_files_are_handed_to_the_render(scene: PreviewScene) -> None:
     scene.row(version="1.2.3", valuesFiles=["a.yaml", "b.yaml"])
     chart, values = f"{CHART} --version=1.2.3", "--values=a.yaml --values=b.yaml"
     assert scene.runner.lines == [
-        WHICH,
+        SHORT_VERSION,
         GET,
         f"helm template {chart} --is-upgrade {RENDERS} {values}",
     ]
@@ -71,7 +84,7 @@ def test_version_and_values_files_are_handed_to_the_render(scene: PreviewScene) 
 
 def test_commands_run_in_stack_directory_with_private_tmpdir(scene: PreviewScene) -> None:
     scene.row()
-    for command in scene.runner.asked:
+    for command in scene.runner.calls:
         assert command.cwd == scene.root / "stack"
         assert command.env == {"TMPDIR": str(scene.root / "private")}
         assert not command.writes
@@ -80,15 +93,15 @@ def test_commands_run_in_stack_directory_with_private_tmpdir(scene: PreviewScene
 
 def test_release_not_found_is_an_expected_answer(scene: PreviewScene) -> None:
     scene.row()
-    assert scene.runner.asked[1].answers == {MISSING.strip()}
+    assert scene.runner.calls[1].answers == {RELEASE_NOT_FOUND.strip()}
 
 
 def test_secrets_are_masked_before_waiting_for_the_next_command(scene: PreviewScene) -> None:
-    old, new = made("Secret", stringData={"p": "old-one"}), made("Secret", data={"p": "bmV3LW9uZQ=="})
-    scene.release, scene.render = printed(stored(old)), printed(manifest(new))
+    old, new = kube_object("Secret", stringData={"p": "old-one"}), kube_object("Secret", data={"p": "bmV3LW9uZQ=="})
+    scene.release, scene.render = printed(release_output(old)), printed(manifest(new))
     scene.row()
-    assert scene.events.index("conceal old-one") < scene.events.index(AGAIN)
-    assert scene.events.index(AGAIN) < scene.events.index("conceal new-one") < scene.events.index(LOOKUP)
+    assert scene.events.index("conceal old-one") < scene.events.index(RENDER_UPGRADE)
+    assert scene.events.index(RENDER_UPGRADE) < scene.events.index("conceal new-one") < scene.events.index(LOOKUP)
 
 
 def test_chart_values_are_masked_before_waiting_for_any_command(scene: PreviewScene) -> None:
@@ -108,11 +121,11 @@ def test_install_only_object_is_not_a_change_in_an_old_recording(scene: PreviewS
     scene.render, scene.again = printed(manifest(OLD, ONLY_INSTALL)), printed(manifest(OLD))
     found = scene.row()
     assert (found.diff.changes, found.notes) == ((), ())
-    assert scene.runner.lines[-1] == f"{AGAIN} --validate {RENDERS}"
+    assert scene.runner.lines[-1] == f"{RENDER_UPGRADE} --validate {RENDERS}"
 
 
 def test_an_install_that_only_the_plugin_refused_fails_in_an_older_recording(scene: PreviewScene) -> None:
-    scene.which, scene.release, scene.diff = printed(), exited(MISSING), exited()
+    scene.which, scene.release, scene.diff = printed(), exited(RELEASE_NOT_FOUND), exited()
     assert scene.refusal().what == "helm diff upgrade exited with code 1"
 
 
@@ -134,10 +147,10 @@ def test_preview_does_not_run_the_diff_plugin(scene: PreviewScene) -> None:
 @pytest.mark.parametrize(
     ("version", "release", "flags"),
     [
-        ("v3.18.0", printed(stored(OLD)), "--is-upgrade --validate "),
-        ("v3.18.0", exited(MISSING), "--validate "),
-        ("v4.3.0", printed(stored(OLD)), "--is-upgrade "),
-        ("v4.3.0", exited(MISSING), ""),
+        ("v3.18.0", printed(release_output(OLD)), "--is-upgrade --validate "),
+        ("v3.18.0", exited(RELEASE_NOT_FOUND), "--validate "),
+        ("v4.3.0", printed(release_output(OLD)), "--is-upgrade "),
+        ("v4.3.0", exited(RELEASE_NOT_FOUND), ""),
     ],
 )
 def test_only_helm_3_renders_with_validate(scene: PreviewScene, version: str, release: Outcome, flags: str) -> None:
@@ -172,14 +185,14 @@ def test_a_chart_that_renders_one_object_twice_only_as_an_upgrade_fails(scene: P
     assert "renders ConfigMap/shop/a twice (web/templates/all.yaml)" in scene.refusal().what
 
 
-@pytest.mark.parametrize("trees", [(OLD, hook(OLD)), (OLD, config("b"), made("Secret"))])
+@pytest.mark.parametrize("trees", [(OLD, hook(OLD)), (OLD, config("b"), kube_object("Secret"))])
 def test_a_hook_of_the_same_name_is_another_object(scene: PreviewScene, trees: tuple[Tree, ...]) -> None:
-    scene.render, scene.release = printed(manifest(*trees)), printed(stored(*trees))
+    scene.render, scene.release = printed(manifest(*trees)), printed(release_output(*trees))
     assert scene.row().diff.changes == ()
 
 
 def test_object_stored_twice_is_compared_by_its_last_copy(scene: PreviewScene) -> None:
-    scene.release = printed(stored(NEW, OLD))
+    scene.release = printed(release_output(NEW, OLD))
     assert scene.row().diff.changes == ()
 
 
@@ -187,7 +200,7 @@ def test_object_stored_twice_is_compared_by_its_last_copy(scene: PreviewScene) -
 
 
 @for_each(
-    crossed(
+    combine_cases(
         zip(["render", "release", "history", "which", "live"]),
         [
             (exited(f"Error: {CANARY}\n"), "tool-error"),
@@ -204,7 +217,7 @@ def test_object_stored_twice_is_compared_by_its_last_copy(scene: PreviewScene) -
 @in_a_scene
 def test_failed_command_fails_the_preview(scene: PreviewScene, name: str, outcome: Outcome, kind: Kind) -> None:
     if name == "history":
-        scene.release = printed(stored(OLD, state="failed"))
+        scene.release = printed(release_output(OLD, state="failed"))
     if name == "live":
         scene.render = printed(manifest(NEW))
     setattr(scene, name, outcome)
@@ -214,7 +227,7 @@ def test_failed_command_fails_the_preview(scene: PreviewScene, name: str, outcom
 
 
 @for_each(
-    crossed(
+    combine_cases(
         zip(["render", "release", "history"]),
         zip(["", f"{CANARY}\n", f"[{CANARY}", f'["{CANARY}"]', f"- {CANARY}\n", b"\xff\x00", "{}", "null"]),
     )
@@ -222,7 +235,7 @@ def test_failed_command_fails_the_preview(scene: PreviewScene, name: str, outcom
 @in_a_scene
 def test_malformed_output_is_never_in_sync(scene: PreviewScene, name: str, text: str | bytes) -> None:
     if name == "history":
-        scene.release = [printed(stored(OLD, state="failed")), printed(stored(OLD))]
+        scene.release = [printed(release_output(OLD, state="failed")), printed(release_output(OLD))]
     setattr(scene, name, printed(text))
     found = scene.run()
     assert CANARY not in repr(found)
@@ -266,7 +279,7 @@ def test_helm_3_retries_with_validate_after_kube_version_error(scene: PreviewSce
     assert isinstance(found.plan, HelmPlan)
     assert (found.diff.changes, found.plan.readings.mode.validate) == ((), True)
     assert scene.started[3:5] == ["version --template={{.Version}}", "template web"]
-    assert [not_in_the_log(command, KUBE_VERSION) for command in (scene.runner.asked[2], scene.runner.asked[4])] == [
+    assert [not_in_the_log(command, KUBE_VERSION) for command in (scene.runner.calls[2], scene.runner.calls[4])] == [
         True,
         False,
     ]
@@ -282,7 +295,7 @@ def test_cluster_too_old_for_the_chart_fails_and_logs_the_error(scene: PreviewSc
     scene.render, scene.which = exited(KUBE_VERSION), printed(version)
     assert "Kubernetes" in scene.refusal().text
     assert ("--validate" in scene.runner.lines[-1]) == (version == "v3.18.0")
-    assert not not_in_the_log(scene.runner.asked[-1], KUBE_VERSION)
+    assert not not_in_the_log(scene.runner.calls[-1], KUBE_VERSION)
 
 
 def test_object_with_generate_name_is_refused(scene: PreviewScene) -> None:

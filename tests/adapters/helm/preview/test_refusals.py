@@ -10,9 +10,9 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.preview import release_size
 from sluiceway.model.results import Failure
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import exited, printed, returns_reason, world
-from tests.adapters.helm.made import Tree, config, made, manifest, stored
+from tests.adapters.helm.builders import Tree, config, kube_object, manifest, release_output
 from tests.adapters.helm.scenes import PreviewScene
+from tests.adapters.helm.scripted_runner import exited, helm_stack, printed, returns_reason
 
 NOISE = hashlib.shake_128().digest(9_000)
 """Too much for a hundredth of the room."""
@@ -25,7 +25,7 @@ def _little_room(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def size_refusal(root: Path, files: dict[str, bytes], listed: Outcome | None = None) -> str:
-    workplace = world(root, {"helm list": listed or printed("[]")}).workplace
+    workplace = helm_stack(root, {"helm list": listed or printed("[]")}).workplace
     for name, content in files.items():
         (workplace.directory / "web" / name).parent.mkdir(exist_ok=True)
         (workplace.directory / "web" / name).write_bytes(content)
@@ -65,7 +65,7 @@ OLD = config("a", k="one")
 
 @pytest.fixture
 def scene(tmp_path: Path) -> PreviewScene:
-    return PreviewScene(tmp_path, render=printed(manifest(OLD)), release=printed(stored(OLD)))
+    return PreviewScene(tmp_path, render=printed(manifest(OLD)), release=printed(release_output(OLD)))
 
 
 def told(scene: PreviewScene, version: str, shown: Outcome) -> Preview | Failure:
@@ -114,10 +114,10 @@ def test_local_chart_has_no_version_check(scene: PreviewScene) -> None:
 def test_a_new_api_version_is_refused_if_this_helm_would_delete_the_object(
     tmp_path: Path, version: str, refused: bool
 ) -> None:
-    old, new = (made("Database", "main", f"old.example/{name}") for name in ("v1beta1", "v1"))
+    old, new = (kube_object("Database", "main", f"old.example/{name}") for name in ("v1beta1", "v1"))
 
     def preview(after: Tree, name: str) -> Preview | Failure:
-        render, release = printed(manifest(after)), printed(stored(old))
+        render, release = printed(manifest(after)), printed(release_output(old))
         return PreviewScene(tmp_path / name, render=render, release=release, which=printed(version)).run()
 
     result = preview(new, "version")

@@ -8,19 +8,19 @@ from sluiceway.adapters.base import Preview
 from sluiceway.adapters.helm.commands import RELEASE_TEMPLATE
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.model.changes import Change, Edit
-from tests.adapters.helm.answering import exited, printed
-from tests.adapters.helm.made import (
-    MISSING,
+from tests.adapters.helm.builders import (
+    RELEASE_NOT_FOUND,
     Tree,
     config,
     history,
     hook,
-    kept,
-    made,
+    kube_object,
     manifest,
-    stored,
+    release_output,
+    with_keep_policy,
 )
 from tests.adapters.helm.scenes import CANARY, NEW, OLD, PreviewScene, cluster
+from tests.adapters.helm.scripted_runner import exited, printed
 
 STATUS = Change(
     "Release/shop/web", "Release", "shop/web", "update", ("status",), edits=(Edit("change", "status", ("status",)),)
@@ -36,7 +36,7 @@ def scene(tmp_path: Path) -> PreviewScene:
 
 
 def test_new_release_creates_every_object(scene: PreviewScene) -> None:
-    scene.release = exited(MISSING)
+    scene.release = exited(RELEASE_NOT_FOUND)
     found = scene.row()
     assert found.diff.changes == (Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "create"),)
     assert found.notes == ()
@@ -44,7 +44,7 @@ def test_new_release_creates_every_object(scene: PreviewScene) -> None:
 
 
 def test_uninstalled_release_is_installed_again(scene: PreviewScene) -> None:
-    scene.release = printed(stored(OLD, state="uninstalled", revision=3))
+    scene.release = printed(release_output(OLD, state="uninstalled", revision=3))
     found = scene.row()
     assert found.diff.changes == (Change("ConfigMap/shop/a", "ConfigMap", "shop/a", "create"),)
     assert found.notes == (
@@ -55,8 +55,8 @@ def test_uninstalled_release_is_installed_again(scene: PreviewScene) -> None:
 
 def test_a_failed_release_is_compared_with_the_deployed_revision(scene: PreviewScene) -> None:
     scene.release = [
-        printed(stored(NEW, state="failed", revision=3)),
-        printed(stored(OLD, revision=2, state="superseded")),
+        printed(release_output(NEW, state="failed", revision=3)),
+        printed(release_output(OLD, revision=2, state="superseded")),
     ]
     scene.history = printed(history((1, "superseded"), (2, "deployed"), (3, "failed")))
     scene.render = printed(manifest(NEW))
@@ -84,14 +84,14 @@ def test_a_failed_release_is_compared_with_the_deployed_revision(scene: PreviewS
 
 
 def test_object_change_in_failed_revision_only_is_not_shown(scene: PreviewScene) -> None:
-    scene.release = [printed(stored(NEW, state="failed", revision=3)), printed(stored(OLD, revision=2))]
+    scene.release = [printed(release_output(NEW, state="failed", revision=3)), printed(release_output(OLD, revision=2))]
     scene.history = printed(history((2, "deployed"), (3, "failed")))
     found = scene.row()
     assert found.diff.changes == (STATUS,)
 
 
 def test_a_failed_release_that_never_was_deployed_is_compared_with_its_last_revision(scene: PreviewScene) -> None:
-    scene.release = printed(stored(OLD, state="failed"))
+    scene.release = printed(release_output(OLD, state="failed"))
     scene.history = printed(history((1, "failed")))
     scene.again = printed(manifest(NEW))
     found = scene.row()
@@ -102,14 +102,14 @@ def test_a_failed_release_that_never_was_deployed_is_compared_with_its_last_revi
 
 @pytest.mark.parametrize("state", ["failed", "superseded"])
 def test_a_release_that_is_not_deployed_is_never_in_sync(scene: PreviewScene, state: str) -> None:
-    scene.release = printed(stored(OLD, state=state))
+    scene.release = printed(release_output(OLD, state=state))
     scene.history = printed("[]")
     assert STATUS in scene.row().diff.changes
 
 
 def test_deployed_revision_deleted_during_preview_counts_as_not_installed(scene: PreviewScene) -> None:
     """Someone deletes it between the two commands: then nothing is installed."""
-    scene.release = [printed(stored(OLD, state="failed", revision=3)), exited(MISSING)]
+    scene.release = [printed(release_output(OLD, state="failed", revision=3)), exited(RELEASE_NOT_FOUND)]
     scene.history = printed(history((2, "deployed"), (3, "failed")))
     assert {change.op for change in scene.row().diff.changes} == {"create", "update"}
 
@@ -118,7 +118,7 @@ def test_deployed_revision_deleted_during_preview_counts_as_not_installed(scene:
 
 
 def test_kept_objects_and_dropped_hooks_are_forgotten(scene: PreviewScene) -> None:
-    scene.release = printed(stored(OLD, kept(config("k")), hook(config("h")), config("gone")))
+    scene.release = printed(release_output(OLD, with_keep_policy(config("k")), hook(config("h")), config("gone")))
     assert scene.changes() == [
         "delete ConfigMap/shop/gone",
         "forget ConfigMap/shop/h",
@@ -127,7 +127,7 @@ def test_kept_objects_and_dropped_hooks_are_forgotten(scene: PreviewScene) -> No
 
 
 def test_notes_explain_why_a_forgotten_object_stays(scene: PreviewScene) -> None:
-    scene.release = printed(stored(OLD, kept(config("k")), hook(config("h"))))
+    scene.release = printed(release_output(OLD, with_keep_policy(config("k")), hook(config("h"))))
     of_kept, of_hook = scene.row().notes
     assert of_kept.startswith(
         "ConfigMap/shop/k is no longer in the chart and stays in the cluster, because of its annotation"
@@ -141,7 +141,7 @@ def test_a_hook_of_another_event_is_only_stored(scene: PreviewScene) -> None:
     """Tried: no deploy makes it, and the row has it as any other change of the release."""
     idle, runs = hook(config("idle")), hook(config("runs"))
     idle["metadata"]["annotations"]["helm.sh/hook"] = "pre-install,post-delete"
-    scene.release, scene.render = printed(stored(OLD)), printed(manifest(OLD, idle, runs))
+    scene.release, scene.render = printed(release_output(OLD)), printed(manifest(OLD, idle, runs))
     row = scene.row(keep=True)
     assert row.notes == (
         "these hooks do not run on upgrade, so this deploy only stores them with the release (ConfigMap/shop/idle)",
@@ -152,7 +152,7 @@ def test_a_hook_of_another_event_is_only_stored(scene: PreviewScene) -> None:
 
 
 def test_object_that_becomes_a_hook_is_deleted_with_a_note(scene: PreviewScene) -> None:
-    scene.release, scene.render = printed(stored(OLD)), printed(manifest(hook(OLD)))
+    scene.release, scene.render = printed(release_output(OLD)), printed(manifest(hook(OLD)))
     row = scene.row()
     assert [(change.op, change.address) for change in row.diff.changes] == [("delete", "ConfigMap/shop/a")]
     assert row.notes == ("these objects become hooks, so the upgrade deletes the existing ones: ConfigMap/shop/a",)
@@ -184,7 +184,7 @@ def test_fingerprint_differs_between_renders(scene: PreviewScene, tmp_path: Path
 
 
 def test_shape_lists_rendered_objects_in_order(scene: PreviewScene) -> None:
-    role = made("ClusterRole", "r", "rbac.authorization.k8s.io/v1")
+    role = kube_object("ClusterRole", "r", "rbac.authorization.k8s.io/v1")
     scene.render = printed(manifest(OLD, role, hook(config("h"))))
     assert scene.row().shape == (
         "v1 ConfigMap shop a",
@@ -197,10 +197,12 @@ def test_shape_lists_rendered_objects_in_order(scene: PreviewScene) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("tree", [config("a", k=CANARY), made("Secret", stringData={"k": CANARY}), made(spec=CANARY)])
+@pytest.mark.parametrize(
+    "tree", [config("a", k=CANARY), kube_object("Secret", stringData={"k": CANARY}), kube_object(spec=CANARY)]
+)
 @pytest.mark.parametrize("keep", [False, True])
 def test_values_stay_out_of_the_preview(scene: PreviewScene, tree: Tree, keep: bool) -> None:
-    scene.release = printed(stored(tree), CANARY)
+    scene.release = printed(release_output(tree), CANARY)
     scene.render = printed(manifest(config("a", k=f"{CANARY}2"), hook(config("h", k=CANARY))), CANARY)
     found = scene.run(keep=keep)
     assert isinstance(found, Preview)
@@ -225,6 +227,9 @@ def test_a_chart_that_renders_nothing_is_not_installed(scene: PreviewScene) -> N
 
 
 def test_objects_that_a_failed_install_never_created_are_created_and_not_deleted(scene: PreviewScene) -> None:
-    scene.release, scene.history = printed(stored(OLD, config("b"), state="failed")), printed(history((1, "failed")))
+    scene.release, scene.history = (
+        printed(release_output(OLD, config("b"), state="failed")),
+        printed(history((1, "failed"))),
+    )
     scene.live = cluster(gone=[OLD, config("b")])
     assert scene.changes() == ["create ConfigMap/shop/a", "update Release/shop/web status"]

@@ -20,9 +20,9 @@ from sluiceway.adapters.helm.render.random_values import RandomValues, find_rand
 from sluiceway.adapters.helm.render.second_render import SecondRender
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
-from tests.adapters.helm.answering import printed, returns_reason, world
-from tests.adapters.helm.made import Tree, config, hook, made, manifest, stored
+from tests.adapters.helm.builders import Tree, config, hook, kube_object, manifest, release_output
 from tests.adapters.helm.scenes import OLD, RENDER, PreviewScene
+from tests.adapters.helm.scripted_runner import helm_stack, printed, returns_reason
 from tests.adapters.helm.test_hooks import read
 from tests.strategies import for_all, for_each, text_of
 
@@ -31,11 +31,11 @@ TEMPLATE = "web/templates/a.yaml"
 
 
 def login(password: str, user: str = "app") -> Tree:
-    return made("Secret", "login", stringData={"user": user, "key-name": password})
+    return kube_object("Secret", "login", stringData={"user": user, "key-name": password})
 
 
 def job(name: str) -> Tree:
-    return hook(made("Job", name, "batch/v1"))
+    return hook(kube_object("Job", name, "batch/v1"))
 
 
 def drawn(first: list[Tree], second: list[Tree], revision: int = 1) -> RandomValues:
@@ -45,7 +45,7 @@ def drawn(first: list[Tree], second: list[Tree], revision: int = 1) -> RandomVal
 
 
 def stack(root: Path, files: dict[str, str], *renders: Tree) -> HelmClient:
-    workplace = world(
+    workplace = helm_stack(
         root, {RENDER: [printed(manifest(tree)) for tree in renders]}, valuesFiles=["prod.yaml"]
     ).workplace
     for name, text in {"prod.yaml": "", **files}.items():
@@ -60,7 +60,7 @@ def finished(client: HelmClient, first: Tree, *, may_deploy: bool = True) -> Ran
     return found
 
 
-@for_all(lambda dice: [first + text_of("abc123", 5)(dice) for first in dice.sample("abc123", 3)], examples=10)
+@for_all(lambda rng: [first + text_of("abc123", 5)(rng) for first in rng.sample("abc123", 3)], examples=10)
 def test_marked_render_is_the_same_for_any_random_values(draws: list[str]) -> None:
     first, second, third = ([OLD, login(it), job(f"run-{it}"), job(f"run-{it}x")] for it in draws)
     found = drawn(first, second)
@@ -110,8 +110,11 @@ def test_notes_distinguish_generated_from_regenerated_and_name_no_key() -> None:
 
 
 def test_test_hook_with_random_name_is_not_a_change(tmp_path: Path) -> None:
-    old, new = (hook(made("Pod", f"test-{it}"), "test,test-success") for it in "ab")
-    assert PreviewScene(tmp_path, render=printed(manifest(OLD, new)), release=printed(stored(OLD, old))).changes() == []
+    old, new = (hook(kube_object("Pod", f"test-{it}"), "test,test-success") for it in "ab")
+    assert (
+        PreviewScene(tmp_path, render=printed(manifest(OLD, new)), release=printed(release_output(OLD, old))).changes()
+        == []
+    )
 
 
 @pytest.mark.parametrize(
@@ -138,14 +141,17 @@ def test_only_a_chart_that_may_be_random_is_rendered_twice(tmp_path: Path, files
     ("text", "waits"), [("20261225041500", 1), ("2026-12-25T04:15:00Z", 1), ("1798172100", 1), ("2026-12-25", 0)]
 )
 def test_remote_chart_waits_a_second_only_if_it_renders_a_timestamp(tmp_path: Path, text: str, waits: int) -> None:
-    workplace, waited = world(tmp_path, {RENDER: printed()}, chart="repo/web", version="1.0.0").workplace, list[None]()
+    workplace, waited = (
+        helm_stack(tmp_path, {RENDER: printed()}, chart="repo/web", version="1.0.0").workplace,
+        list[None](),
+    )
     finished(HelmClient.for_stack(replace(workplace, next_second=lambda: waited.append(None))), config(at=text))
     assert len(waited) == waits
 
 
 def test_hook_named_after_the_revision_gets_the_next_revision(tmp_path: Path) -> None:
     release = {"version": 5, "hooks": [{"manifest": json.dumps(job("migrate-5"))}]}
-    here = world(tmp_path, {"helm upgrade": printed(json.dumps(release))}, chart="repo/web", version="1.0.0")
+    here = helm_stack(tmp_path, {"helm upgrade": printed(json.dumps(release))}, chart="repo/web", version="1.0.0")
     assert finished(HelmClient.for_stack(here.workplace), job("migrate-1")).manifests == read(job("migrate-5"))
     assert ["--dry-run=server" in line for line in here.runner.lines] == [True]
 

@@ -16,8 +16,8 @@ from sluiceway.adapters.helm.render.random_values import RandomValues
 from sluiceway.adapters.helm.render.revisions import may_depend_on_revision
 from sluiceway.adapters.helm.render.second_render import SecondRender
 from sluiceway.processes import Outcome
-from tests.adapters.helm.answering import exited, printed, world
-from tests.adapters.helm.made import Tree, config, made, manifest
+from tests.adapters.helm.builders import Tree, config, kube_object, manifest
+from tests.adapters.helm.scripted_runner import exited, helm_stack, printed
 
 
 def dry_run(*trees: Tree) -> Outcome:
@@ -26,13 +26,13 @@ def dry_run(*trees: Tree) -> Outcome:
 
 def probed(root: Path, first: Tree, *dry_runs: Outcome) -> tuple[RandomValues, list[str]]:
     answers = {"helm upgrade": list(dry_runs), "helm template": printed(manifest(first))}
-    here = world(root, answers, chart="repo/web", version="1.0.0")
+    here = helm_stack(root, answers, chart="repo/web", version="1.0.0")
     items, mode = manifests.parse_manifests(manifest(first), "shop"), RenderMode(upgrade=True)
     drawn = SecondRender.start(
         HelmClient.for_stack(here.workplace), items, mode, may_deploy=True, suspects_revision=True
     ).finish()
     assert isinstance(drawn, RandomValues), drawn
-    return drawn, [command.argv[1] for command in here.runner.asked]
+    return drawn, [command.argv[1] for command in here.runner.calls]
 
 
 def test_name_that_hashes_the_revision_comes_from_the_dry_run(tmp_path: Path) -> None:
@@ -72,14 +72,14 @@ def test_the_dry_run_replaces_the_second_render_unless_it_fails(
     ],
 )
 def test_local_chart_is_searched_for_the_revision(tmp_path: Path, template: str, names: bool) -> None:
-    workplace = world(tmp_path, {}).workplace
+    workplace = helm_stack(tmp_path, {}).workplace
     (workplace.directory / "web" / "templates").mkdir()
     (workplace.directory / "web" / "templates" / "a.yaml").write_text(template)
     assert inputs.mentions_revision(HelmClient.for_stack(workplace)) is names
 
 
 def test_the_notes_of_a_packaged_subchart_cost_no_dry_run(tmp_path: Path) -> None:
-    workplace, notes = world(tmp_path, {}).workplace, tmp_path / "NOTES.txt"
+    workplace, notes = helm_stack(tmp_path, {}).workplace, tmp_path / "NOTES.txt"
     notes.write_text("Revision {{ .Release.Revision }}")
     (workplace.directory / "web" / "charts").mkdir()
     with tarfile.open(workplace.directory / "web" / "charts" / "db-1.0.0.tgz", "w:gz") as package:
@@ -94,7 +94,7 @@ def test_the_notes_of_a_packaged_subchart_cost_no_dry_run(tmp_path: Path) -> Non
         (config("run-ab"), config("run-cd"), 7, True),
         (config("run-1"), config("run-1"), 1, True),
         (config("shard-1"), config("shard-1"), 7, False),
-        (made("Job", "run-ab", "batch/v1"), made("Job", "run-ab", "batch/v1"), 1, True),
+        (kube_object("Job", "run-ab", "batch/v1"), kube_object("Job", "run-ab", "batch/v1"), 1, True),
     ],
 )
 def test_only_a_row_with_signs_of_the_revision_costs_a_dry_run(

@@ -23,7 +23,7 @@ from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
 from sluiceway.adapters.kubernetes.object_changes import LAST_APPLIED_PATH, without_server_fields
 from sluiceway.adapters.kubernetes.objects import LAST_APPLIED, LiveObject
 from sluiceway.model.trees import MISSING, changed_paths
-from tests.adapters.kubectl.factories import OWN, applied, entry, live, manifest, owned_by
+from tests.adapters.kubectl.factories import OWN_MANAGER, applied, entry, live, manifest, owned_by
 
 CANARY = "c4n4ry-v4lue"
 RECORDED: dict[str, list[dict[str, Any]]] = JSON.decode((Path(__file__).parent / "migrations.json").read_text())
@@ -39,7 +39,7 @@ def of_tree(tree: dict[str, Any]) -> Manifest:
 
 
 def recorded(case: dict[str, Any]) -> Migration:
-    found = find_migration(LiveObject(case["before"]), of_tree(case["manifest"]), OWN)
+    found = find_migration(LiveObject(case["before"]), of_tree(case["manifest"]), OWN_MANAGER)
     assert found is not None
     return found
 
@@ -102,7 +102,7 @@ def client_side(*others: dict[str, Any], manager: str = CLIENT_SIDE, **data: Any
     return live(data=data, metadata=owned_by(own, *others, annotations=annotations))
 
 
-def doomed(found: LiveObject, stated: Manifest, manager: str = OWN) -> set[str]:
+def doomed(found: LiveObject, stated: Manifest, manager: str = OWN_MANAGER) -> set[str]:
     item = find_migration(found, stated, manager)
     return (
         {".".join(map(str, path)) for path in item.released_paths} - {f"metadata.annotations.{LAST_APPLIED}"}
@@ -116,7 +116,7 @@ def test_client_side_field_missing_from_the_manifest_is_removed() -> None:
     assert "data.a" not in doomed(client_side(a="1", b="2"), manifest(data={"a": "1"}))
 
 
-@pytest.mark.parametrize(("manager", "stays"), [(OWN, True), ("mine", False)])
+@pytest.mark.parametrize(("manager", "stays"), [(OWN_MANAGER, True), ("mine", False)])
 def test_last_applied_annotation_stays_for_the_default_field_manager(manager: str, stays: bool) -> None:
     item = find_migration(client_side(a="1"), manifest(data={"a": "1"}), manager)
     assert item is not None
@@ -140,10 +140,10 @@ def test_a_client_that_applied_under_another_name_migrates_too() -> None:
 
 def test_entry_without_the_last_applied_annotation_is_not_migrated() -> None:
     bare = live(data={"a": "1"}, metadata=owned_by(entry(CLIENT_SIDE, {"f:data": {"f:a": {}}})))
-    assert find_migration(bare, manifest(), OWN) is None
+    assert find_migration(bare, manifest(), OWN_MANAGER) is None
     applied_already = live(data={"a": "1"}, metadata=owned_by(applied(fields(a="1"))))
-    assert find_migration(applied_already, manifest(), OWN) is None
-    assert find_migration(live(), manifest(), OWN) is None
+    assert find_migration(applied_already, manifest(), OWN_MANAGER) is None
+    assert find_migration(live(), manifest(), OWN_MANAGER) is None
 
 
 def test_field_owned_by_another_manager_stays() -> None:
@@ -171,14 +171,14 @@ def test_unreadable_annotation_falls_back_to_all_released_paths() -> None:
     found = client_side(a="1", b="2")
     for written in ("{", "[]", "null", 5, None):
         annotated = {**found.metadata, "annotations": {LAST_APPLIED: written}}
-        item = find_migration(LiveObject({**found.tree, "metadata": annotated}), manifest(), OWN)
+        item = find_migration(LiveObject({**found.tree, "metadata": annotated}), manifest(), OWN_MANAGER)
         assert item is not None
         assert find_last_applied_paths(item) == item.released_paths
 
 
 def test_malformed_managed_fields_are_refused() -> None:
     with pytest.raises(UnreadableFields):
-        find_migration(client_side(entry("x", {"?": {}}), a="1"), manifest(), OWN)
+        find_migration(client_side(entry("x", {"?": {}}), a="1"), manifest(), OWN_MANAGER)
 
 
 # what is asked for
@@ -191,7 +191,7 @@ def test_namespace_keeps_its_name_label() -> None:
     found = live(
         "Namespace", "a", None, metadata=owned_by(held, annotations={LAST_APPLIED: "{}"}, labels={"a": "1", **named})
     )
-    item = find_migration(found, manifest("Namespace"), OWN)
+    item = find_migration(found, manifest("Namespace"), OWN_MANAGER)
     assert item is not None
     assert predict_migrated_tree(item, found.tree, MISSING)["metadata"]["labels"] == named
 
@@ -203,13 +203,13 @@ def test_service_keeps_its_cluster_ip_while_it_needs_one(given: dict[str, Any], 
     held = entry(CLIENT_SIDE, {**fields(), "f:spec": {"f:clusterIP": {}}})
     metadata = owned_by(held, annotations={LAST_APPLIED: "{}"})
     found = live("Service", metadata=metadata, spec={"clusterIP": "None", "ports": []})
-    item = find_migration(found, manifest("Service"), OWN)
+    item = find_migration(found, manifest("Service"), OWN_MANAGER)
     assert item is not None
     assert predict_migrated_tree(item, found.tree, {"spec": given})["spec"] == {**left, "ports": []}
 
 
 def test_values_stay_out_of_the_repr() -> None:
-    item = find_migration(client_side(gone=CANARY), manifest(data={"k": CANARY}), OWN)
+    item = find_migration(client_side(gone=CANARY), manifest(data={"k": CANARY}), OWN_MANAGER)
     assert CANARY not in repr(item)
 
 

@@ -10,7 +10,7 @@ from sluiceway.adapters.kubectl.commands import DIFF_PROGRAM
 from sluiceway.model.trees import is_same_tree
 from tests.adapters.kubectl.cases import load_cases
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS, dump, object_pairs
-from tests.strategies import for_all, for_each, some
+from tests.strategies import for_all, for_each, tuples_of
 
 CASES = load_cases("diff_output")
 
@@ -52,7 +52,7 @@ def refusal(content: str | bytes) -> UnreadableDiff:
 # what the diff program prints reads back
 
 
-@for_all(some(object_pairs, 15, 5), examples=3)
+@for_all(tuples_of(object_pairs, 15, 5), examples=3)
 def test_objects_round_trip(pairs: list[tuple[dict[str, Any] | None, dict[str, Any] | None]]) -> None:
     texts = [tuple("" if side is None else dump(side) for side in pair) for pair in pairs]
     differing = [(pair, text) for pair, text in zip(pairs, texts, strict=True) if text[0] != text[1]]

@@ -8,7 +8,7 @@ from sluiceway.model.paths import Path
 from sluiceway.model.trees import changed_paths, get_at_path, is_same_tree
 from tests.adapters.kubectl.cases import load_cases
 from tests.adapters.kubectl.strategies import HOSTILE_TEXTS, bare_objects, dump, pairs
-from tests.strategies import for_all, for_each, one_of, some
+from tests.strategies import for_all, for_each, one_of, tuples_of
 
 CASES = load_cases("diff_sides")
 
@@ -85,7 +85,7 @@ def test_invalid_yaml_on_one_side_is_refused(text: str) -> None:
             load_sides(*sides)
 
 
-sides = some(one_of(*CASES["lines"]), 5)
+sides = tuples_of(one_of(*CASES["lines"]), 5)
 
 
 @for_all(sides, sides, sides, one_of("", "\n"), examples=200)

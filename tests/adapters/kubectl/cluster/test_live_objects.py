@@ -21,7 +21,7 @@ from sluiceway.adapters.kubectl.cluster.references import format_key_file
 from sluiceway.adapters.kubectl.manifests.manifest import Manifest
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.factories import Answered, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import FinishedCommand, kubectl_for, live, manifest, workplace
 from tests.strategies import for_each
 
 NOTHING = Outcome("exited", 0)
@@ -36,25 +36,25 @@ class Cluster:
     alone: Outcome = NOTHING
     whole: Outcome = NOTHING
     key: Outcome = NOTHING
-    asked: list[Command] = field(default_factory=list)
+    calls: list[Command] = field(default_factory=list)
     named: list[str] = field(default_factory=list)
 
     def start(self, command: Command) -> Running:
-        self.asked.append(command)
+        self.calls.append(command)
         files = (Path(word) for word in command.argv if word.endswith(".yaml"))
         file = next(files, Path())
         if file.name == "key.yaml":
-            return Answered(self.key)
+            return FinishedCommand(self.key)
         if file.name == "alone.yaml":
             self.named = [item["metadata"]["name"] for item in json.loads(file.read_text())["items"]]
-            return Answered(self.alone)
-        return Answered(self.whole if file.name == "manifests.yaml" else self.lists)
+            return FinishedCommand(self.alone)
+        return FinishedCommand(self.whole if file.name == "manifests.yaml" else self.lists)
 
     def run(self, command: Command) -> Outcome:
         return self.start(command).wait()
 
     def lists_asked(self) -> list[tuple[str, ...]]:
-        return [command.argv[2:4] for command in self.asked if command.tried]
+        return [command.argv[2:4] for command in self.calls if command.tried]
 
 
 def objects(*found: Any) -> Outcome:
@@ -76,7 +76,7 @@ def read(tmp_path: Path, cluster: Cluster, manifests: list[Manifest], namespace:
 def test_a_small_set_is_read_from_its_own_file_with_one_command(tmp_path: Path) -> None:
     cluster = Cluster(whole=objects(live(name="n-0")))
     assert read(tmp_path, cluster, many(count=MIN_OBJECTS_TO_LIST - 1)) == ["ConfigMap/t/n-0"]
-    assert len(cluster.asked) == 1
+    assert len(cluster.calls) == 1
 
 
 def test_many_objects_of_one_kind_are_listed_and_filtered(tmp_path: Path) -> None:
@@ -84,7 +84,7 @@ def test_many_objects_of_one_kind_are_listed_and_filtered(tmp_path: Path) -> Non
     cluster = Cluster(lists=objects(*there))
     assert read(tmp_path, cluster, many()) == ["ConfigMap/t/n-0", "ConfigMap/t/n-1"]
     assert cluster.lists_asked() == [("ConfigMap.v1.", "--namespace=t")]
-    assert len(cluster.asked) == 2  # the list and the key
+    assert len(cluster.calls) == 2  # the list and the key
 
 
 def test_list_uses_the_namespace_of_the_manifests(tmp_path: Path) -> None:
@@ -169,7 +169,7 @@ def test_seal_key_is_read_with_the_set_but_not_returned_as_an_object(tmp_path: P
     found = with_key(tmp_path, cluster, [manifest()])
     assert isinstance(found, ClusterReadings)
     assert ([item.name for item in found.live], found.key_uid) == (["a"], "random")
-    assert len(cluster.asked) == 1
+    assert len(cluster.calls) == 1
 
 
 def test_set_that_declares_the_key_config_map_keeps_it(tmp_path: Path) -> None:

@@ -15,7 +15,7 @@ from sluiceway.adapters.kubernetes.objects import LAST_APPLIED, LiveObject
 from sluiceway.processes import Command, Outcome
 from tests.adapters.kubectl.cluster.test_diff_output import HEAD, hunk
 from tests.adapters.kubectl.cluster.test_live_objects import DENIED, NOTHING, objects
-from tests.adapters.kubectl.factories import Answered, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import FinishedCommand, kubectl_for, live, manifest, workplace
 from tests.adapters.kubectl.preview.test_reading import changed, config_map
 
 KEY = live(name="kube-root-ca.crt", metadata={"uid": "key"})
@@ -37,11 +37,13 @@ class Scan:
     shared: dict[object, Any] = field(default_factory=dict)
     reads: list[str] = field(default_factory=list)
 
-    def start(self, command: Command) -> Answered:
+    def start(self, command: Command) -> FinishedCommand:
         if command.argv[1] == "diff":
-            return Answered(self.diff)
+            return FinishedCommand(self.diff)
         self.reads.append("name" if "-f" in command.argv else "list")
-        return Answered(objects(*self.there, KEY) if "-f" in command.argv else self.lists or objects(*self.there, KEY))
+        return FinishedCommand(
+            objects(*self.there, KEY) if "-f" in command.argv else self.lists or objects(*self.there, KEY)
+        )
 
     def run(self, command: Command) -> Outcome:
         return self.start(command).wait()

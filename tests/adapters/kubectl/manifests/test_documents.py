@@ -283,7 +283,7 @@ def test_json_is_read(content: str, *, leads: bool) -> None:
 
 
 @pytest.mark.parametrize("leads", [True, False])
-def test_what_only_begins_like_json_is_read_as_yaml(*, leads: bool) -> None:
+def test_text_that_only_begins_like_json_is_read_as_yaml(*, leads: bool) -> None:
     for content in ("{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}", json_map("a").replace('"a"}', '"a",}')):
         assert names(content, leads=leads) == ["a"]
     (manifest,) = objects(json_map("a").removesuffix("}") + ', "d": NaN}', leads=leads)

@@ -19,8 +19,8 @@ from sluiceway.adapters.kubectl.manifests.rendering import Rendered, render
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Problem, Stack
-from tests.adapters.kubernetes.random_trees import dice_of, seeds
-from tests.strategies import builds, some, text_of
+from tests.adapters.kubernetes.random_trees import seeded_random, seeds
+from tests.strategies import builds, text_of, tuples_of
 
 
 def declared(root: Path, path: str, **options: bool) -> Discovered | tuple[Problem, ...]:
@@ -187,7 +187,7 @@ segments = builds(lambda name: name if name.strip(".") else "a", text_of("ab-.Z0
 
 @seeds
 def test_recursive_reads_every_manifest_once_in_the_order_of_the_walk(tmp_path: Path, seed: int) -> None:
-    root, paths = tmp_path, some(some(segments, 3, 1), 60, 60)(dice_of(seed))
+    root, paths = tmp_path, tuples_of(tuples_of(segments, 3, 1), 60, 60)(seeded_random(seed))
     expected: set[tuple[str, ...]] = set()
     for *folders, name in paths:
         try:

@@ -36,7 +36,7 @@ def test_only_the_strings_of_a_document_are_filled(source, expected):
     assert filled.count("\n") == source.count("\n")
 
 
-def test_what_aliases_repeat_is_searched_for_placeholders_once():
+def test_aliased_nodes_are_searched_for_placeholders_once():
     value = ["x"]
     for _ in range(60):
         value = [value, value]

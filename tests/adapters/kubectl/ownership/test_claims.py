@@ -9,9 +9,9 @@ from sluiceway.adapters.kubectl.ownership.claims import find_claims
 from sluiceway.adapters.kubectl.ownership.drift import find_deleted_drift, find_edited_drift
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.model.changes import Change, Holder
-from tests.adapters.kubectl.factories import OWN, applied, entry, live, owned_by, sides
+from tests.adapters.kubectl.factories import OWN_MANAGER, applied, entry, live, owned_by, sides
 from tests.adapters.kubectl.strategies import dump
-from tests.strategies import builds, flags, for_all, for_each, text_of
+from tests.strategies import booleans, builds, for_all, for_each, text_of
 
 CANARY = "c4n4ry-v4lue"
 TIME = "2026-11-30T12:30:56Z"
@@ -54,7 +54,9 @@ def of_spec(name: str) -> dict[str, Any]:
 
 def test_field_owned_by_another_manager_is_drift_with_its_owner() -> None:
     scale = entry("kubectl", of_spec("replicas"), subresource="scale", time=TIME)
-    found = updated(sides(scaled(applied(of_spec("paused")), scale), spec={"replicas": 1, "paused": False}), OWN)
+    found = updated(
+        sides(scaled(applied(of_spec("paused")), scale), spec={"replicas": 1, "paused": False}), OWN_MANAGER
+    )
     assert found.note is None
     assert found.change == Change(
         "Deployment/t/web",
@@ -68,18 +70,21 @@ def test_field_owned_by_another_manager_is_drift_with_its_owner() -> None:
 
 def test_field_shared_with_the_own_apply_is_not_drift() -> None:
     both = scaled(applied(of_spec("replicas")), entry("other", of_spec("replicas")))
-    assert updated(sides(both, spec={"replicas": 1, "paused": False}), OWN) == Found()
+    assert updated(sides(both, spec={"replicas": 1, "paused": False}), OWN_MANAGER) == Found()
 
 
 def test_own_manager_name_with_update_counts_as_another_owner() -> None:
     found = updated(
-        sides(scaled(applied(), entry(OWN, of_spec("replicas"))), spec={"replicas": 1, "paused": False}), OWN
+        sides(scaled(applied(), entry(OWN_MANAGER, of_spec("replicas"))), spec={"replicas": 1, "paused": False}),
+        OWN_MANAGER,
     )
     assert keys(found) == ("spec.replicas",)
 
 
 def test_apply_by_another_manager_counts_as_another_owner() -> None:
-    found = updated(sides(scaled(applied(of_spec("replicas"), "gitops")), spec={"replicas": 1, "paused": False}), OWN)
+    found = updated(
+        sides(scaled(applied(of_spec("replicas"), "gitops")), spec={"replicas": 1, "paused": False}), OWN_MANAGER
+    )
     assert [holder.manager for holder in found.change.holders] == ["gitops"] if found.change else False
 
 
@@ -87,19 +92,25 @@ def test_field_manager_of_the_stack_decides_what_is_drift() -> None:
     mine = scaled(applied(of_spec("replicas"), "team"), applied(of_spec("paused")))
     diff = sides(mine, spec={"replicas": 1, "paused": True})
     assert keys(updated(diff, "team")) == ("spec.paused",)
-    assert keys(updated(diff, OWN)) == ("spec.replicas",)
+    assert keys(updated(diff, OWN_MANAGER)) == ("spec.replicas",)
 
 
 def test_unowned_field_is_not_drift() -> None:
     assert (
-        updated(sides(scaled(applied(), entry("other", of_spec("paused"))), spec={"replicas": 1, "paused": False}), OWN)
+        updated(
+            sides(scaled(applied(), entry("other", of_spec("paused"))), spec={"replicas": 1, "paused": False}),
+            OWN_MANAGER,
+        )
         == Found()
     )
 
 
 def test_unchanged_field_of_another_manager_is_not_drift() -> None:
     assert (
-        updated(sides(scaled(applied(), entry("hpa", of_spec("replicas"))), spec={"replicas": 3, "paused": True}), OWN)
+        updated(
+            sides(scaled(applied(), entry("hpa", of_spec("replicas"))), spec={"replicas": 3, "paused": True}),
+            OWN_MANAGER,
+        )
         == Found()
     )
 
@@ -111,7 +122,7 @@ def test_each_owner_is_listed_once_with_its_paths_in_stable_order() -> None:
         entry("c", of_spec("other")),
     ]
     for order in (entries, entries[::-1]):
-        found = updated(sides(scaled(applied(), *order), spec={"replicas": 1, "paused": True}), OWN)
+        found = updated(sides(scaled(applied(), *order), spec={"replicas": 1, "paused": True}), OWN_MANAGER)
         assert found.change is not None
         assert found.change.changed_keys == ("spec.paused", "spec.replicas")
         assert found.change.holders == (
@@ -130,25 +141,29 @@ def test_each_owner_is_listed_once_with_its_paths_in_stable_order() -> None:
 )
 def test_owner_of_an_atomic_parent_owns_its_children(fields: dict[str, Any]) -> None:
     before = live(spec={"tolerations": [{"key": "a"}]}, metadata=owned_by(applied(), entry("other", fields)))
-    assert keys(updated(sides(before, spec={"tolerations": [{"key": "b"}]}), OWN)) == ("spec.tolerations[0].key",)
+    assert keys(updated(sides(before, spec={"tolerations": [{"key": "b"}]}), OWN_MANAGER)) == (
+        "spec.tolerations[0].key",
+    )
 
 
 def test_owner_of_a_granular_parent_does_not_own_its_children() -> None:
     fields: dict[str, Any] = {"f:spec": {"f:a": {".": {}, "f:b": {}}}}
     before = live(spec={"a": {"b": 1, "c": 1}}, metadata=owned_by(applied(), entry("other", fields)))
-    assert updated(sides(before, spec={"a": {"b": 1, "c": 2}}), OWN) == Found()
+    assert updated(sides(before, spec={"a": {"b": 1, "c": 2}}), OWN_MANAGER) == Found()
 
 
 def test_no_difference_is_no_drift() -> None:
     found = scaled(applied(), entry("other", of_spec("replicas")))
-    assert updated(sides(found), OWN) == Found()
-    assert updated(sides(found, metadata={**found.metadata, "generation": 2, "managedFields": []}), OWN) == Found()
+    assert updated(sides(found), OWN_MANAGER) == Found()
+    assert (
+        updated(sides(found, metadata={**found.metadata, "generation": 2, "managedFields": []}), OWN_MANAGER) == Found()
+    )
 
 
 def test_only_live_managed_fields_count() -> None:
     found = scaled(applied(of_spec("replicas")))
     taken = {**found.metadata, **owned_by(entry("other", of_spec("replicas")))}
-    assert updated(sides(found, metadata=taken, spec={"replicas": 1, "paused": False}), OWN) == Found()
+    assert updated(sides(found, metadata=taken, spec={"replicas": 1, "paused": False}), OWN_MANAGER) == Found()
 
 
 def test_the_annotation_of_a_client_side_apply_is_no_drift() -> None:
@@ -156,7 +171,7 @@ def test_the_annotation_of_a_client_side_apply_is_no_drift() -> None:
     before = live(
         metadata=owned_by(applied(), entry("kubectl-client-side-apply", fields), annotations={LAST_APPLIED: "{}"})
     )
-    assert updated(sides(before, metadata={**before.metadata, "annotations": {}}), OWN) == Found()
+    assert updated(sides(before, metadata={**before.metadata, "annotations": {}}), OWN_MANAGER) == Found()
 
 
 # lists
@@ -178,18 +193,18 @@ def of_env(*names: str) -> dict[str, Any]:
 def test_a_shifted_index_is_no_drift() -> None:
     """Removing our own ``A`` moves someone's ``Z`` to another index and changes nothing of it (seen)."""
     before = with_env(("A", "1"), ("Z", "9"), entries=[applied(of_env("A")), entry("other", of_env("Z"))])
-    assert updated(sides(before, spec={"env": [{"name": "Z", "value": "9"}]}), OWN) == Found()
+    assert updated(sides(before, spec={"env": [{"name": "Z", "value": "9"}]}), OWN_MANAGER) == Found()
 
 
 def test_changed_item_is_drift_at_any_merged_index() -> None:
     before = with_env(("A", "1"), ("Z", "9"), entries=[applied(of_env("A")), entry("other", of_env("Z"))])
-    found = updated(sides(before, spec={"env": [{"name": "Z", "value": "8"}]}), OWN)
+    found = updated(sides(before, spec={"env": [{"name": "Z", "value": "8"}]}), OWN_MANAGER)
     assert keys(found) == ("spec.env[1].value",)
 
 
 def test_removed_item_of_another_manager_is_drift() -> None:
     before = with_env(("A", "1"), ("Z", "9"), entries=[applied(of_env("A")), entry("other", of_env("Z"))])
-    found = updated(sides(before, spec={"env": [{"name": "A", "value": "1"}]}), OWN)
+    found = updated(sides(before, spec={"env": [{"name": "A", "value": "1"}]}), OWN_MANAGER)
     assert keys(found) == ("spec.env[1].name", "spec.env[1].value")
 
 
@@ -197,15 +212,15 @@ def test_an_item_of_a_set_that_only_moved_is_no_drift() -> None:
     ours = applied({"f:metadata": {"f:finalizers": {'v:"a"': {}}}})
     theirs = entry("other", {"f:metadata": {"f:finalizers": {'v:"z"': {}}}})
     before = live(metadata=owned_by(ours, theirs, finalizers=["a", "z"]))
-    assert updated(sides(before, metadata={**before.metadata, "finalizers": ["z"]}), OWN) == Found()
-    found = updated(sides(before, metadata={**before.metadata, "finalizers": ["a"]}), OWN)
+    assert updated(sides(before, metadata={**before.metadata, "finalizers": ["z"]}), OWN_MANAGER) == Found()
+    found = updated(sides(before, metadata={**before.metadata, "finalizers": ["a"]}), OWN_MANAGER)
     assert keys(found) == ("metadata.finalizers[1]",)
 
 
 names = builds(lambda drawn: list(dict.fromkeys(drawn)), text_of("ABCZ", 5))
 
 
-@for_all(names, names, names, names, flags, examples=60)
+@for_all(names, names, names, names, booleans, examples=60)
 def test_reduced_diff_gives_the_same_drift_as_full_objects(
     before: list[str], after: list[str], ours: list[str], theirs: list[str], scale: bool
 ) -> None:
@@ -219,7 +234,7 @@ def test_reduced_diff_gives_the_same_drift_as_full_objects(
     assert diff.merged is not None
     texts = [dump(dict(side.tree)) for side in (whole, diff.merged)]
     read_live, read_merged = map(LiveObject, load_sides(texts[0], texts[1]))
-    assert updated(DryRunDiff(read_live, read_merged), OWN) == updated(diff, OWN)
+    assert updated(DryRunDiff(read_live, read_merged), OWN_MANAGER) == updated(diff, OWN_MANAGER)
 
 
 # Secrets
@@ -232,8 +247,8 @@ def secret(*entries: dict[str, Any], **data: str) -> LiveObject:
 def test_secret_drift_is_found_by_key_and_reported_as_data() -> None:
     ours, theirs = applied({"f:data": {"f:ours": {}}}), entry("kubectl-patch", {"f:data": {f"f:{CANARY}": {}}})
     before = secret(ours, theirs, ours="*** (before)", **{CANARY: "***"})
-    assert updated(sides(before, data={"ours": "*** (after)", CANARY: "***"}), OWN) == Found()
-    found = updated(sides(before, data={"ours": "*** (after)", CANARY: "*** (after)"}), OWN)
+    assert updated(sides(before, data={"ours": "*** (after)", CANARY: "***"}), OWN_MANAGER) == Found()
+    found = updated(sides(before, data={"ours": "*** (after)", CANARY: "*** (after)"}), OWN_MANAGER)
     assert keys(found) == ("data",)
     assert found.change is not None
     assert found.change.holders == (Holder("kubectl-patch", "Update", None, None, ("data",)),)
@@ -243,7 +258,7 @@ def test_secret_drift_is_found_by_key_and_reported_as_data() -> None:
 def test_string_data_owns_a_data_key_that_was_patched_earlier() -> None:
     """A patch keeps ``f:data.f:k`` for ever after its repair; what ``stringData`` states is the stack's own (seen)."""
     before = secret(applied({"f:stringData": {"f:k": {}}}), entry("kubectl-patch", {"f:data": {"f:k": {}}}), k="***")
-    assert updated(sides(before, data={"k": "*** (after)"}), OWN) == Found()
+    assert updated(sides(before, data={"k": "*** (after)"}), OWN_MANAGER) == Found()
 
 
 # what can't be told
@@ -252,7 +267,7 @@ def test_string_data_owns_a_data_key_that_was_patched_earlier() -> None:
 @pytest.mark.parametrize("managed", [None, [], "x"])
 def test_drift_is_unknown_without_managed_fields(managed: Any) -> None:
     before = live(data={"a": "1"}, metadata={"managedFields": managed})
-    found = updated(sides(before, data={"a": CANARY}), OWN)
+    found = updated(sides(before, data={"a": CANARY}), OWN_MANAGER)
     assert found.change is None
     assert "ConfigMap/t/a" in str(found.note)
     assert "it is unknown" in str(found.note)
@@ -261,7 +276,7 @@ def test_drift_is_unknown_without_managed_fields(managed: Any) -> None:
 
 def test_drift_is_unknown_with_malformed_managed_fields() -> None:
     before = live(data={"a": "1"}, metadata=owned_by(applied(), entry("other", {"x:data": {}})))
-    found = updated(sides(before, data={"a": "2"}), OWN)
+    found = updated(sides(before, data={"a": "2"}), OWN_MANAGER)
     assert found.change is None
     assert "it is unknown" in str(found.note)
 
@@ -269,17 +284,19 @@ def test_drift_is_unknown_with_malformed_managed_fields() -> None:
 def test_entry_of_another_api_version_adds_a_note_to_known_drift() -> None:
     old = entry("old", of_spec("paused"), apiVersion="v1beta1")
     new = entry("new", of_spec("replicas"))
-    found = updated(sides(scaled(applied(), old, new), spec={"replicas": 1, "paused": True}), OWN)
+    found = updated(sides(scaled(applied(), old, new), spec={"replicas": 1, "paused": True}), OWN_MANAGER)
     assert keys(found) == ("spec.replicas",)
     assert "old" in str(found.note)
     assert "an API version other than" in str(found.note)
-    alone = updated(sides(scaled(applied(), old), spec={"replicas": 1, "paused": True}), OWN)
+    alone = updated(sides(scaled(applied(), old), spec={"replicas": 1, "paused": True}), OWN_MANAGER)
     assert (alone.change, alone.note) == (None, found.note)
 
 
 def test_drift_is_unknown_if_own_entry_has_another_api_version() -> None:
     own = applied(of_spec("replicas"), apiVersion="v1beta1")
-    found = updated(sides(scaled(own, entry("other", of_spec("replicas"))), spec={"replicas": 1, "paused": False}), OWN)
+    found = updated(
+        sides(scaled(own, entry("other", of_spec("replicas"))), spec={"replicas": 1, "paused": False}), OWN_MANAGER
+    )
     assert found.change is None
     assert "it is unknown" in str(found.note)
 

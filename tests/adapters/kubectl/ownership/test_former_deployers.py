@@ -14,8 +14,8 @@ from sluiceway.adapters.kubectl.ownership.former_deployers import (
 )
 from sluiceway.processes import Command, Outcome
 from tests.adapters.kubectl.factories import (
-    OWN,
-    Answered,
+    OWN_MANAGER,
+    FinishedCommand,
     applied,
     entry,
     kubectl_for,
@@ -33,10 +33,10 @@ SHARED = live(metadata=owned_by(applied(data("k")), entry("helm", data("k", "old
 
 def test_former_deployer_keeps_only_fields_that_the_stack_does_not_own() -> None:
     after = [applied(data("k")), entry("helm", data("old"))]
-    assert without_shared_fields(SHARED, OWN) == after
+    assert without_shared_fields(SHARED, OWN_MANAGER) == after
     done = live(metadata=owned_by(*after), data=VALUES)
-    assert not may_share_after_apply({"data": {"k": "1"}}, done, OWN)
-    assert may_share_after_apply({"data": VALUES}, done, OWN)
+    assert not may_share_after_apply({"data": {"k": "1"}}, done, OWN_MANAGER)
+    assert may_share_after_apply({"data": VALUES}, done, OWN_MANAGER)
 
 
 @for_each(["kubectl", "team-a", "helm-controller", "argocd-controller"])
@@ -49,7 +49,7 @@ def test_controllers_and_other_stacks_keep_their_fields(manager: str) -> None:
 def test_string_data_is_treated_as_data(ours: str, theirs: str) -> None:
     key: dict[str, Any] = {"f:k": {}}
     there = live("Secret", metadata=owned_by(applied({ours: key}), applied({theirs: key}, "helm")), data=VALUES)
-    assert without_shared_fields(there, OWN) == [applied({ours: key})]
+    assert without_shared_fields(there, OWN_MANAGER) == [applied({ours: key})]
 
 
 @dataclass
@@ -64,8 +64,8 @@ class Busy:
         self.refusals -= 1
         return Outcome("exited", int(self.refusals >= 0))
 
-    def start(self, command: Command) -> Answered:
-        return Answered(self.run(command))
+    def start(self, command: Command) -> FinishedCommand:
+        return FinishedCommand(self.run(command))
 
 
 @pytest.mark.parametrize(("refusals", "notes"), [(MAX_PATCH_ATTEMPTS - 1, 0), (MAX_PATCH_ATTEMPTS, 1)])

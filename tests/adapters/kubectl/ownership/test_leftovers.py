@@ -4,7 +4,7 @@ from sluiceway.adapters.kubectl.cluster.readings import Pair
 from sluiceway.adapters.kubectl.ownership.leftovers import Leftovers, find_leftovers, format_grouped_notes
 from sluiceway.adapters.kubernetes.defaults import is_server_default
 from sluiceway.adapters.kubernetes.field_sets import compare_ownership
-from tests.adapters.kubectl.factories import OWN, applied, entry, live, manifest, owned_by
+from tests.adapters.kubectl.factories import OWN_MANAGER, applied, entry, live, manifest, owned_by
 from tests.strategies import for_each
 
 
@@ -15,13 +15,13 @@ def data(*keys: str) -> dict[str, Any]:
 def held(*entries: dict[str, Any], kind: str = "ConfigMap") -> Leftovers:
     """Of an object that has the keys k and old, and whose manifest states k."""
     now = live(kind, metadata=owned_by(*entries, labels={"x": "1"}), data={"k": "1", "old": "1"})
-    return find_leftovers([Pair(manifest(kind, data={"k": "1"}), now)], OWN, set())
+    return find_leftovers([Pair(manifest(kind, data={"k": "1"}), now)], OWN_MANAGER, set())
 
 
 @for_each(
     [
         ([applied(data("k"))], []),
-        ([entry(OWN, data("k"))], ["the stack does not own it yet; it is owned by kubectl (Update)"]),
+        ([entry(OWN_MANAGER, data("k"))], ["the stack does not own it yet; it is owned by kubectl (Update)"]),
         ([applied(data()), entry("edit", data("k"))], ["the stack does not own data.k yet"]),
         ([applied(data("k", "old"))], ["the stack still owns data.old, which no manifest sets (the value stays)"]),
     ]
@@ -58,20 +58,20 @@ def test_no_key_of_a_secret_is_named() -> None:
 def test_fields_that_no_apply_can_own_are_not_reported() -> None:
     bare = manifest("ServiceAccount", secrets=[], status={}, automountServiceAccountToken=None)
 
-    assert find_leftovers([Pair(bare, live("ServiceAccount"))], OWN, set()) == Leftovers()
+    assert find_leftovers([Pair(bare, live("ServiceAccount"))], OWN_MANAGER, set()) == Leftovers()
 
 
 def test_bare_object_applied_twice_has_no_former_owner() -> None:
     now = live(metadata=owned_by(entry("before-first-apply", data("k"))), data={"k": "1"})
 
-    assert find_leftovers([Pair(manifest(), now)], OWN, set()) == Leftovers()
+    assert find_leftovers([Pair(manifest(), now)], OWN_MANAGER, set()) == Leftovers()
 
 
 def test_empty_map_filled_by_a_controller_is_not_reported() -> None:
     own = applied({"f:type": {}})
     now = live("Secret", metadata=owned_by(own, entry("kube-controller-manager", data("k"))), data={"k": ""}, type="t")
 
-    assert find_leftovers([Pair(manifest("Secret", data={}, type="t"), now)], OWN, set()) == Leftovers()
+    assert find_leftovers([Pair(manifest("Secret", data={}, type="t"), now)], OWN_MANAGER, set()) == Leftovers()
 
 
 def test_list_items_match_by_key_despite_defaulted_key_fields() -> None:
@@ -105,7 +105,7 @@ def test_server_default_is_distinguished_from_a_declared_value(spec: dict[str, A
 def test_items_are_named_as_on_a_row() -> None:
     fields: dict[str, Any] = {"f:env": {'k:{"name":"A"}': {".": {}, "f:name": {}}}}
     now = live(metadata=owned_by(applied(fields)), env=[{"name": "A"}, {"name": "B"}])
-    unheld, unstated = find_leftovers([Pair(manifest(env=[{"name": "B"}]), now)], OWN, set()).fixed_by_deploy
+    unheld, unstated = find_leftovers([Pair(manifest(env=[{"name": "B"}]), now)], OWN_MANAGER, set()).fixed_by_deploy
     assert "does not own env[B] yet" in unheld
     assert "still owns env[A]," in unstated
 

@@ -18,7 +18,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
 from tests.adapters.kubectl.cluster.test_diff_output import HEAD, hunk
-from tests.adapters.kubectl.factories import Answered, kubectl_for, live, manifest, workplace
+from tests.adapters.kubectl.factories import FinishedCommand, kubectl_for, live, manifest, workplace
 from tests.strategies import for_each
 
 
@@ -60,13 +60,13 @@ class Answers:
 
     diffs: list[Outcome]
     live: Outcome
-    asked: list[str] = field(default_factory=list)
+    calls: list[str] = field(default_factory=list)
 
     def start(self, command: Command) -> Running:
-        self.asked.append(command.argv[1])
+        self.calls.append(command.argv[1])
         if command.argv[1] == "get":
-            return Answered(self.live)
-        return Answered(self.diffs.pop(0) if len(self.diffs) > 1 else self.diffs[0])
+            return FinishedCommand(self.live)
+        return FinishedCommand(self.diffs.pop(0) if len(self.diffs) > 1 else self.diffs[0])
 
     def run(self, command: Command) -> Outcome:
         return self.start(command).wait()
@@ -164,7 +164,7 @@ def test_stale_resource_version_in_a_manifest_is_not_a_race() -> None:
 def test_diff_and_live_objects_are_read_concurrently() -> None:
     answers = Answers([changed()], objects(live(data={"k": "v"})))
     result = taken(answers)
-    assert answers.asked == ["diff", "get"]
+    assert answers.calls == ["diff", "get"]
     assert [found.subject.address for found in result.diffs] == ["ConfigMap/t/a"]
     assert [found.address for found in result.live] == ["ConfigMap/t/a"]
     assert result.notes == ()
@@ -198,11 +198,11 @@ def test_live_secrets_are_masked_before_a_failed_diff_is_logged(monkeypatch: pyt
     concealed: set[str] = set()
     known_at_wait: dict[int | None, set[str]] = {}
 
-    def wait(self: Answered) -> Outcome:
+    def wait(self: FinishedCommand) -> Outcome:
         known_at_wait[self.outcome.exit_code] = set(concealed)
         return self.outcome
 
-    monkeypatch.setattr(Answered, "wait", wait)
+    monkeypatch.setattr(FinishedCommand, "wait", wait)
     take(Answers([Outcome("exited", 2)], objects(live("Secret", data={"k": "Zmlyc3Q="}))), concealed.update)
     assert "first" in known_at_wait[2]
 
@@ -213,14 +213,14 @@ def test_live_secrets_are_masked_before_a_failed_diff_is_logged(monkeypatch: pyt
 def test_raced_preview_is_retried_until_stable() -> None:
     answers = Answers([changed("1", "2"), changed("2", "3"), changed("3", "3")], objects(live(data={"k": "v"})))
     result = taken(answers)
-    assert answers.asked.count("diff") == 3
+    assert answers.calls.count("diff") == 3
     assert result.notes == ()
 
 
 def test_race_is_retried_three_times_and_then_noted() -> None:
     answers = Answers([changed("1", "2")], objects(live()))
     result = taken(answers)
-    assert answers.asked.count("diff") == 1 + MAX_RACE_RETRIES == 4
+    assert answers.calls.count("diff") == 1 + MAX_RACE_RETRIES == 4
     (note,) = result.notes
     assert note.startswith("ConfigMap/t/a was written by someone else during all 4 attempts")
 
@@ -232,7 +232,7 @@ def test_failure_during_a_retry_is_reported() -> None:
 def test_a_write_that_leaves_no_difference_is_no_race() -> None:
     answers = Answers([changed("1", "2", "v")], objects(live()))
     assert taken(answers).notes == ()
-    assert answers.asked.count("diff") == 1
+    assert answers.calls.count("diff") == 1
 
 
 @pytest.mark.parametrize(
@@ -241,7 +241,7 @@ def test_a_write_that_leaves_no_difference_is_no_race() -> None:
 def test_change_between_diff_and_get_repeats_both(version: str, value: str, reads: int) -> None:
     answers = Answers([changed()], objects(live(data={"k": value}, metadata={"resourceVersion": version})))
     taken(answers)
-    assert answers.asked == ["diff", "get"] * reads
+    assert answers.calls == ["diff", "get"] * reads
 
 
 def test_empty_diff_is_not_a_race() -> None:
@@ -264,7 +264,7 @@ def test_only_the_raced_object_of_a_large_set_is_read_again(
             files.append(Path(command.argv[command.argv.index("-f") + 1]).name)
             if files[-1] == "part.yaml":
                 assert (tmp_path / "part.yaml").read_text() == "---\nname: a\n"
-                return Answered(again if command.argv[1] == "diff" else objects(fresh))
+                return FinishedCommand(again if command.argv[1] == "diff" else objects(fresh))
             return super().start(command)
 
     cluster = Cluster([changed("1", "2")], objects(*(live(name=name) for name in names)))

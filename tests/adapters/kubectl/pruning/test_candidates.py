@@ -14,7 +14,7 @@ from sluiceway.adapters.kubectl.pruning.candidates import (
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.results import Failure
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.factories import Answered, kubectl_for, workplace
+from tests.adapters.kubectl.factories import FinishedCommand, kubectl_for, workplace
 
 WIDGET = ObjectRef("e.com/v1", "Widget", None, "w")
 NOT_SERVED = "Error from server (NotFound): the server could not find the requested resource\n"
@@ -30,18 +30,20 @@ class Server:
     """Serves parts of an API: each is what it answers, or the error; and no kind at all."""
 
     parts: Mapping[str, str]
-    asked: list[str] = field(default_factory=list)
+    calls: list[str] = field(default_factory=list)
 
     def start(self, command: Command) -> Running:
         part = command.argv[-1].removeprefix("--raw=/apis/")
         if part == command.argv[-1]:
-            return Answered(
+            return FinishedCommand(
                 Outcome("exited", 1, b"", f'error: the server doesn\'t have a resource type "{WIDGET.kind}"')
             )
-        self.asked.append(part)
+        self.calls.append(part)
         answer = self.parts.get(part, NOT_SERVED)
         failed = answer.startswith("Error")
-        return Answered(Outcome("exited", int(failed), b"" if failed else answer.encode(), answer if failed else ""))
+        return FinishedCommand(
+            Outcome("exited", int(failed), b"" if failed else answer.encode(), answer if failed else "")
+        )
 
     def run(self, command: Command) -> Outcome:
         return self.start(command).wait()
@@ -69,7 +71,7 @@ def test_group_is_queried_once_for_many_objects(tmp_path: Path) -> None:
     result = read(tmp_path, server, WIDGET, replace(WIDGET, name="x"), replace(WIDGET, name="y"))
     assert isinstance(result, CandidateSearch)
     assert len(result.notes) == 3
-    assert server.asked == ["e.com", "e.com/v1"]
+    assert server.calls == ["e.com", "e.com/v1"]
 
 
 def test_unknown_core_kind_is_gone_without_a_query(tmp_path: Path) -> None:
@@ -106,7 +108,7 @@ def looked(tmp_path: Path, server: Server, *missing: ObjectRef) -> CandidateSear
 def test_object_missing_at_a_served_version_is_gone(tmp_path: Path) -> None:
     server = Server({"e.com/v1": kinds("Widget")})
     assert looked(tmp_path, server, WIDGET, replace(WIDGET, name="x")) == CandidateSearch()
-    assert server.asked == ["e.com/v1"]
+    assert server.calls == ["e.com/v1"]
 
 
 @pytest.mark.parametrize("parts", [{}, {"e.com/v1": kinds("Gadget")}, {"e.com/v1": "{}"}])
@@ -125,6 +127,6 @@ def test_stable_built_in_versions_are_not_queried(tmp_path: Path) -> None:
         looked(tmp_path, server, *(ObjectRef(version, kind, None, "a") for version, kind in stable))
         == CandidateSearch()
     )
-    assert server.asked == []
+    assert server.calls == []
     looked(tmp_path, server, ObjectRef("policy/v1beta1", "Widget", None, "a"))
-    assert server.asked[0] == "policy/v1beta1"
+    assert server.calls[0] == "policy/v1beta1"

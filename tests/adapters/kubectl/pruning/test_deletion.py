@@ -35,10 +35,10 @@ class Answers:
     """Answers the list of inventories, then the read of the own one, then that of what was deleted."""
 
     outcomes: list[Outcome]
-    asked: list[str] = field(default_factory=list)
+    calls: list[str] = field(default_factory=list)
 
     def run(self, command: Command) -> Outcome:
-        self.asked.append(command.argv[2])
+        self.calls.append(command.argv[2])
         return self.outcomes.pop(0)
 
     def start(self, command: Command) -> Running:

@@ -22,7 +22,7 @@ from sluiceway.adapters.kubectl.pruning.inventory import (
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from tests.adapters.kubectl.factories import live, manifest
-from tests.strategies import any_text, builds, for_all, for_each, one_of, some
+from tests.strategies import any_text, builds, for_all, for_each, one_of, tuples_of
 
 CANARY = "c4n4ry-v4lue"
 words = builds(lambda text: re.sub("[\ud800-\udfff]", "?", text), any_text(6, 1))
@@ -65,14 +65,14 @@ def test_the_lines_are_sorted_by_code_unit_and_end_with_a_newline() -> None:
     assert format_listing([]) == ""
 
 
-@for_all(some(listed, 5))
+@for_all(tuples_of(listed, 5))
 def test_listing_round_trips(items: list[ObjectRef]) -> None:
     read = parse_inventory(live(data={"objects": format_listing(items)})).refs
     assert set(read) == set(items)
     assert [line_of(item) for item in read] == format_listing(items).split("\n")[:-1]
 
 
-@for_all(some(listed, 3), words, words)
+@for_all(tuples_of(listed, 3), words, words)
 def test_document_is_a_valid_config_map_for_any_names(items: list[ObjectRef], name: str, stack: str) -> None:
     objects = format_listing(items)
     content = document(name, stack, objects).decode()
@@ -100,7 +100,7 @@ def test_document_carries_the_resource_version_that_was_read() -> None:
     assert metadata_of(document("sluiceway-x", "web", "", "4711"))["resourceVersion"] == "4711"
 
 
-@for_all(builds(lambda drawn: list(dict.fromkeys(drawn)), some(listed, 3, 1)))
+@for_all(builds(lambda drawn: list(dict.fromkeys(drawn)), tuples_of(listed, 3, 1)))
 def test_leaving_mark_identifies_the_set_of_leaving_objects(items: list[ObjectRef]) -> None:
     marks = {
         compute_leaving_mark(items),

@@ -12,10 +12,19 @@ from sluiceway.adapters.kubectl.pruning.planning import Pruning, plan_pruning
 from sluiceway.adapters.kubectl.pruning.rules import Candidate, OtherUse, Rules, describe_change_since_preview
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
-from tests.adapters.kubectl.factories import OWN, applied, entry, kubectl_for, live, manifest, owned_by, workplace
+from tests.adapters.kubectl.factories import (
+    OWN_MANAGER,
+    applied,
+    entry,
+    kubectl_for,
+    live,
+    manifest,
+    owned_by,
+    workplace,
+)
 from tests.adapters.kubectl.preview.test_reading import objects
 from tests.adapters.kubectl.pruning.test_deletion import Answers
-from tests.strategies import builds, for_all, for_each, one_of, some, text_of
+from tests.strategies import builds, for_all, for_each, one_of, text_of, tuples_of
 
 INVENTORY = "sluiceway-0123456789abcdef"
 CANARY = "c4n4ry-v4lue"
@@ -33,7 +42,7 @@ def candidate(found: LiveObject, *, written: bool = True) -> Candidate:
 
 
 def around(*manifests: Manifest, home: str | None = "home", holders: tuple[OtherUse, ...] = ()) -> Rules:
-    return Rules(manifests, OWN, Inventory(INVENTORY, live(namespace=home)), holders)
+    return Rules(manifests, OWN_MANAGER, Inventory(INVENTORY, live(namespace=home)), holders)
 
 
 def why(found: LiveObject, where: Rules | None = None) -> str:
@@ -121,7 +130,10 @@ def test_an_object_that_is_only_named_like_the_inventorys_namespace_is_deleted()
         ),
         (live(), "no managed fields"),
         (live(metadata={"managedFields": []}), "no managed fields"),
-        (live(metadata=owned_by(entry(OWN, {}))), f"{OWN} no longer applies it; it is owned by {OWN}"),
+        (
+            live(metadata=owned_by(entry(OWN_MANAGER, {}))),
+            f"{OWN_MANAGER} no longer applies it; it is owned by {OWN_MANAGER}",
+        ),
         (live(metadata=owned_by(applied(manager="gitops"), entry("x", {}))), "it is owned by gitops, x"),
         (live(metadata=owned_by(applied(subresource="status"))), "no longer applies it"),
         (live(metadata=owned_by(entry("", {}))), "it is owned by someone else"),
@@ -242,12 +254,12 @@ names = one_of("a", "t", "home", "default", "kube-system", INVENTORY)
 places = one_of(None, "t", "home")
 metadata = one_of(
     owned_by(applied()),
-    owned_by(entry(OWN, {})),
+    owned_by(entry(OWN_MANAGER, {})),
     {},
     owned_by(applied(manager="x")),
     owned_by(applied(), deletionTimestamp="now"),
 )
-candidates = some(
+candidates = tuples_of(
     builds(
         lambda kind, name, place, meta: candidate(live(kind[1], name, place, version=kind[0], metadata=meta)),
         kinds,
@@ -257,7 +269,7 @@ candidates = some(
     ),
     4,
 )
-sets = some(
+sets = tuples_of(
     builds(lambda kind, name, place: manifest(kind[1], name, place, version=kind[0]), kinds, names, places),
     4,
 )
@@ -271,7 +283,7 @@ def test_only_own_objects_outside_the_set_are_ever_deleted(
     assert sorted(map(id, (*judged.deletes, *judged.kept, *judged.renamed))) == sorted(map(id, found))
     for item in judged.deletes:
         entries = item.live.metadata["managedFields"]
-        assert any((e["manager"], e["operation"]) == (OWN, "Apply") for e in entries)
+        assert any((e["manager"], e["operation"]) == (OWN_MANAGER, "Apply") for e in entries)
         assert not item.live.deletion_time
         assert (item.live.kind, item.live.name) not in {
             ("ConfigMap", INVENTORY),
@@ -313,7 +325,7 @@ def test_crds_and_namespaces_are_deleted_last() -> None:
 hostile = text_of('ab"\\\n:-{}#&*\x00\x85\u2028é😀', 6, 1)
 
 
-@for_all(some(builds(ObjectRef, hostile, hostile, one_of(None, hostile), hostile), 3, 1))
+@for_all(tuples_of(builds(ObjectRef, hostile, hostile, one_of(None, hostile), hostile), 3, 1))
 def test_arbitrary_names_round_trip_in_the_prune_file(listed: list[ObjectRef]) -> None:
     parts = format_prune_file(listed).decode().split("\n---\n")
     assert len(parts) == len(listed)
@@ -365,12 +377,14 @@ def test_recreated_or_reapplied_object_counts_as_changed_since_preview() -> None
 
     own, other = applied(time="1"), entry("other", {}, time="1")
     planned = at("u", own, other)
-    assert describe_change_since_preview(planned, at("u", own), OWN) is None
-    assert describe_change_since_preview(planned, at("u", own, entry("other", {"f:a": {}}, time="2")), OWN) is None
-    assert "recreated" in str(describe_change_since_preview(planned, at("v", own, other), OWN))
-    for again in (applied(time="2"), applied({"f:x": {}}, time="1"), entry(OWN, {})):
-        assert "applied it again" in str(describe_change_since_preview(planned, at("u", again, other), OWN))
-    assert "applied it again" in str(describe_change_since_preview(planned, at("u"), OWN))
+    assert describe_change_since_preview(planned, at("u", own), OWN_MANAGER) is None
+    assert (
+        describe_change_since_preview(planned, at("u", own, entry("other", {"f:a": {}}, time="2")), OWN_MANAGER) is None
+    )
+    assert "recreated" in str(describe_change_since_preview(planned, at("v", own, other), OWN_MANAGER))
+    for again in (applied(time="2"), applied({"f:x": {}}, time="1"), entry(OWN_MANAGER, {})):
+        assert "applied it again" in str(describe_change_since_preview(planned, at("u", again, other), OWN_MANAGER))
+    assert "applied it again" in str(describe_change_since_preview(planned, at("u"), OWN_MANAGER))
 
 
 @for_each(

@@ -15,7 +15,7 @@ from sluiceway.model.path_patterns import parse_pattern
 from sluiceway.model.rows import field_paths
 from sluiceway.model.show_values import COMMON_PATHS, ShowValues
 from sluiceway.reports.field_lines import FieldLine, change_lines
-from tests.strategies import dice_itself, for_all, for_each, text_of
+from tests.strategies import for_all, for_each, random_generator, text_of
 
 NEVER_IGNORED = ("apiVersion", "kind", "metadata")
 
@@ -48,12 +48,12 @@ def check_pasting(tool: str, change: Change) -> int:
     return len(paths)
 
 
-def workload(dice: Random) -> dict[str, Any]:
+def workload(rng: Random) -> dict[str, Any]:
     def random_subset(*choices: Any) -> list[Any]:
-        return [choice for choice in choices if dice.random() < 0.7]
+        return [choice for choice in choices if rng.random() < 0.7]
 
     def text() -> str:
-        return dice.choice("xy")
+        return rng.choice("xy")
 
     containers = [
         {
@@ -74,7 +74,7 @@ def workload(dice: Random) -> dict[str, Any]:
         "metadata": {"labels": {"app": "a", **{key: text() for key in random_subset("a.io/b", "c-d", "0", "e\\")}}},
         "spec": {"containers": [{key: node for key, node in container.items() if node} for container in containers]},
     }
-    kind, spec = dice.choice(
+    kind, spec = rng.choice(
         [("Deployment", {"template": template}), ("CronJob", {"jobTemplate": {"spec": {"template": template}}})]
     )
     return {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": "a"}, "spec": spec}
@@ -84,11 +84,11 @@ def change_of(live: LiveObject, tree: Any, *shown: str) -> Change:
     return update_change(live, tree, differing_paths(live, tree), ShowValues(shown))
 
 
-@for_all(dice_itself, examples=8)
-def test_pasted_path_is_ignored_or_shows_its_value(dice: Random) -> None:
-    live, manifest = LiveObject(workload(dice)), workload(dice)
+@for_all(random_generator, examples=8)
+def test_pasted_path_is_ignored_or_shows_its_value(rng: Random) -> None:
+    live, manifest = LiveObject(workload(rng)), workload(rng)
     while manifest["kind"] != live.kind:
-        manifest = workload(dice)
+        manifest = workload(rng)
     change = change_of(live, manifest)
     check_pasting("kubectl", change)
     lines = list(printed(change_lines(change)))

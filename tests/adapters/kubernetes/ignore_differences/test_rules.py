@@ -14,13 +14,13 @@ from sluiceway.adapters.kubernetes.ignore_differences.paths import IgnoredPaths,
 from sluiceway.adapters.kubernetes.ignore_differences.rules import IgnoreRules
 from sluiceway.adapters.kubernetes.objects import LAST_APPLIED, LiveObject
 from sluiceway.model.paths import Path, write_path
-from tests.strategies import between, for_all, one_of, some, text_of
+from tests.strategies import for_all, integers, one_of, text_of, tuples_of
 
 WEB = LiveObject({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop"}})
 KEYS = text_of('ab0.-/[]"? é', 6)
 
 
-@for_all(KEYS, some(one_of(KEYS, between(0, 99)), 4), examples=60)
+@for_all(KEYS, tuples_of(one_of(KEYS, integers(0, 99)), 4), examples=60)
 def test_a_path_can_be_copied_from_a_row(first: str, segments: list[str | int]) -> None:
     path = (first, *segments)
     (pattern,) = expand_path(write_path(path))

@@ -1,4 +1,4 @@
-"""Texts as helm and its diff plugin print them: a release, a render, and both forms of a diff."""
+"""Builds the output of helm and its diff plugin: a release, a render, and both forms of a diff."""
 
 import json
 from collections.abc import Callable, Iterable, Sequence
@@ -12,22 +12,22 @@ from tests.strategies import any_text
 
 Tree = dict[str, Any]
 
-MISSING = "Error: release: not found\n"
-"""What helm says of a release that is not there."""
+RELEASE_NOT_FOUND = "Error: release: not found\n"
+"""Helm's error for a missing release."""
 
-OURS = {"meta.helm.sh/release-name": "web", "meta.helm.sh/release-namespace": "shop"}
+RELEASE_ANNOTATIONS = {"meta.helm.sh/release-name": "web", "meta.helm.sh/release-namespace": "shop"}
 """The annotations of a live object of the release."""
 
 
-def made(kind: str = "ConfigMap", name: str = "a", api_version: str = "v1", **more: Any) -> Tree:
+def kube_object(kind: str = "ConfigMap", name: str = "a", api_version: str = "v1", **more: Any) -> Tree:
     """Return an object. ``annotations`` and ``namespace`` go to its metadata."""
     metadata = {key: more.pop(key) for key in ("annotations", "labels", "namespace") if key in more}
     return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name, **metadata}, **more}
 
 
 def config(name: str = "a", /, **data: Any) -> Tree:
-    """Return a ConfigMap with these texts."""
-    return made("ConfigMap", name, data=data)
+    """Return a ConfigMap with this data."""
+    return kube_object("ConfigMap", name, data=data)
 
 
 def hook(tree: Tree, event: str = "pre-upgrade") -> Tree:
@@ -35,8 +35,8 @@ def hook(tree: Tree, event: str = "pre-upgrade") -> Tree:
     return {**tree, "metadata": {**tree["metadata"], "annotations": {"helm.sh/hook": event}}}
 
 
-def kept(tree: Tree) -> Tree:
-    """Return the object as one that helm leaves behind."""
+def with_keep_policy(tree: Tree) -> Tree:
+    """Return the object with the annotation that keeps helm from deleting it."""
     return {**tree, "metadata": {**tree["metadata"], "annotations": {"helm.sh/resource-policy": "keep"}}}
 
 
@@ -45,7 +45,7 @@ def manifest(*trees: Tree, source: str = "web/templates/all.yaml") -> str:
     return "".join(f"---\n# Source: {source}\n{json.dumps(tree, ensure_ascii=False)}\n" for tree in trees)
 
 
-def stored(*trees: Tree, state: str = "deployed", revision: int = 1) -> str:
+def release_output(*trees: Tree, state: str = "deployed", revision: int = 1) -> str:
     """Return what ``helm get all`` prints of a release with these objects."""
     return f"{state} {revision}\n---\n{manifest(*trees)}\n"
 
@@ -55,8 +55,8 @@ def history(*revisions: tuple[int, str]) -> str:
     return json.dumps([{"revision": revision, "status": status} for revision, status in revisions])
 
 
-def said(change: str, tree: Tree, *fields: str, **more: Any) -> Tree:
-    """Return what the structured output says of an object; each of ``fields`` is a path with its last key."""
+def diff_entry(change: str, tree: Tree, *fields: str, **more: Any) -> Tree:
+    """Return an object's entry in the structured diff. ``fields`` are the dotted paths that changed."""
     live = LiveObject(tree)
     parts = (field.rpartition(".") for field in fields)
     changes = [
@@ -80,23 +80,23 @@ def structured(*entries: Tree) -> str:
     return json.dumps(entries)
 
 
-def crossed(*tables: Iterable[tuple[Any, ...]]) -> list[tuple[Any, ...]]:
-    """Return each case of one table joined with each of the others."""
+def combine_cases(*tables: Iterable[tuple[Any, ...]]) -> list[tuple[Any, ...]]:
+    """Return the product of the tables, with each combination joined into one tuple."""
     return [tuple(chain(*cases)) for cases in product(*tables)]
 
 
-def any_bytes(dice: Random) -> bytes:
-    return dice.randbytes(dice.randrange(40))
+def any_bytes(rng: Random) -> bytes:
+    return rng.randbytes(rng.randrange(40))
 
 
-def any_unicode(dice: Random) -> str:
-    """Draw a text that UTF-8 can hold."""
-    return any_text(20)(dice).encode("utf-8", "replace").decode()
+def any_unicode(rng: Random) -> str:
+    """Draw a string that can be encoded as UTF-8."""
+    return any_text(20)(rng).encode("utf-8", "replace").decode()
 
 
 def trees(leaves: Callable[[Random], Any], keys: Sequence[str]) -> Callable[[Random], Any]:
-    return lambda dice: random_trees.tree(dice, lambda: leaves(dice), keys)
+    return lambda rng: random_trees.tree(rng, lambda: leaves(rng), keys)
 
 
-def maps(values: Callable[[Random], Any], keys: Sequence[str], least: int = 0) -> Callable[[Random], Tree]:
-    return lambda dice: {dice.choice(keys): values(dice) for _ in range(dice.randint(least, 3))}
+def maps(values: Callable[[Random], Any], keys: Sequence[str], min_size: int = 0) -> Callable[[Random], Tree]:
+    return lambda rng: {rng.choice(keys): values(rng) for _ in range(rng.randint(min_size, 3))}

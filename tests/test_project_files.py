@@ -1,4 +1,4 @@
-"""The project as a house: what holds for all its files, whoever wrote them."""
+"""Rules for all files of the project: layout, packaging, workflows, and strings that must not appear."""
 
 import os
 import re
@@ -18,7 +18,7 @@ from sluiceway.cli import app
 from tests.test_docs import options_of
 
 ROOT = Path(__file__).parents[1]
-ROOMS = {
+TOP_DIRECTORIES = {
     ".ci",
     ".github",
     "benchmarks",
@@ -34,11 +34,13 @@ ROOMS = {
 PYPROJECT: dict[str, Any] = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))
 LOCK = (ROOT / "requirements-dev.lock").read_text(encoding="utf-8")
 WORKFLOWS = sorted((ROOT / ".github" / "workflows").glob("*.yml"))
-LONGEST = 500
+MAX_LINES = 500
 
 # Written in pieces: this file is one of those that are searched.
-HOMES = re.compile("/(?<![\\w.>]/)" + r"(?:root|Users|work/(?:main|shared|\.library)|tmp/(?:w|bash_jobs[^/]*))/")
-HOSTS = re.compile(
+MACHINE_PATHS = re.compile(
+    "/(?<![\\w.>]/)" + r"(?:root|Users|work/(?:main|shared|\.library)|tmp/(?:w|bash_jobs[^/]*))/"
+)
+REGISTRY_HOSTS = re.compile(
     "pypi" + r"\.org|files\.python" + r"hosted|registry\.npm" + r"js|proxy\.go" + r"lang|static\.cra" + "tes"
 )
 CANARY = re.compile("CAN" + "ARY|Q0FOQV" + "JZ")
@@ -46,74 +48,76 @@ CANARY = re.compile("CAN" + "ARY|Q0FOQV" + "JZ")
 
 @cache
 def files() -> tuple[Path, ...]:
-    """Return every file of the project: none that a tool left there."""
-    below = (path for room in ROOMS for path in (ROOT / room).rglob("*") if path.is_file())
+    """Return every file of the project, without caches."""
+    below = (path for name in TOP_DIRECTORIES for path in (ROOT / name).rglob("*") if path.is_file())
     above = (path for path in ROOT.iterdir() if path.is_file() and path.name != ".git")
     return tuple(path for path in (*above, *below) if "__pycache__" not in path.parts)
 
 
-def named(path: Path) -> str:
+def relative_name(path: Path) -> str:
     return path.relative_to(ROOT).as_posix()
 
 
-def holding(pattern: re.Pattern[str], among: tuple[Path, ...]) -> list[str]:
-    texts = ((path, path.read_text(encoding="utf-8", errors="surrogateescape")) for path in among)
-    return [named(path) for path, text in texts if pattern.search(text)]
+def files_matching(pattern: re.Pattern[str], paths: tuple[Path, ...]) -> list[str]:
+    texts = ((path, path.read_text(encoding="utf-8", errors="surrogateescape")) for path in paths)
+    return [relative_name(path) for path, text in texts if pattern.search(text)]
 
 
-def test_the_rooms_are_all_there_is() -> None:
+def test_top_level_directories_are_the_known_ones() -> None:
     ignored = {line.strip("/") for line in (ROOT / ".gitignore").read_text(encoding="utf-8").splitlines()}
-    found = {path.name for path in ROOT.iterdir() if path.is_dir() and not path.name.endswith(".egg-info")}
+    directories = {path.name for path in ROOT.iterdir() if path.is_dir() and not path.name.endswith(".egg-info")}
 
-    assert found - ignored - {".git"} == ROOMS
+    assert directories - ignored - {".git"} == TOP_DIRECTORIES
 
 
 @pytest.mark.slow
-def test_no_file_names_a_place_of_one_machine() -> None:
-    assert HOMES.search("see /" + "root/x")
-    assert holding(HOMES, files()) == []
+def test_no_file_contains_a_machine_specific_path() -> None:
+    assert MACHINE_PATHS.search("see /" + "root/x")
+    assert files_matching(MACHINE_PATHS, files()) == []
 
 
 @pytest.mark.slow
 def test_no_file_names_the_host_of_a_registry() -> None:
-    assert holding(HOSTS, files()) == []
+    assert files_matching(REGISTRY_HOSTS, files()) == []
 
 
 @pytest.mark.slow
-def test_no_canary_stands_where_people_read() -> None:
+def test_no_canary_appears_in_docs_or_snapshots() -> None:
     shown = tuple(path for path in files() if {"snapshots", "__snapshots__"} & set(path.parts))
     written = tuple(path for path in files() if path.is_relative_to(ROOT / "docs") or path.parent == ROOT)
 
-    assert holding(CANARY, (*shown, *written)) == []
-    assert holding(CANARY, tuple(path for path in files() if path.is_relative_to(ROOT / "examples")))
+    assert files_matching(CANARY, (*shown, *written)) == []
+    assert files_matching(CANARY, tuple(path for path in files() if path.is_relative_to(ROOT / "examples")))
 
 
 @pytest.mark.slow
 def test_no_module_is_too_long_to_be_read() -> None:
     modules = [path for path in files() if path.suffix == ".py" and not path.is_relative_to(ROOT / "tests")]
 
-    assert [named(path) for path in modules if len(path.read_text(encoding="utf-8").splitlines()) >= LONGEST] == []
+    assert [
+        relative_name(path) for path in modules if len(path.read_text(encoding="utf-8").splitlines()) >= MAX_LINES
+    ] == []
 
 
 @pytest.mark.parametrize(
-    "room", ["config", "dashboard.body", "dashboard.github", "model.results", "processes", "recordings"]
+    "package", ["config", "dashboard.body", "dashboard.github", "model.results", "processes", "recordings"]
 )
-def test_what_a_room_gives_out_is_there(room: str) -> None:
-    module = import_module(f"sluiceway.{room}")
+def test_every_exported_name_exists(package: str) -> None:
+    module = import_module(f"sluiceway.{package}")
 
     assert module.__all__
     assert [name for name in module.__all__ if not hasattr(module, name)] == []
 
 
 def examples(name: str) -> Iterator[str]:
-    """Give the examples in the help of a command."""
+    """Yield the examples in the help of a command."""
     info = next(info for info in app.registered_commands if info.name == name)
-    _, found, lines = (info.help or "").partition("Examples:\n")
-    yield from (line.strip() for line in lines.splitlines() if found)
+    _, heading, lines = (info.help or "").partition("Examples:\n")
+    yield from (line.strip() for line in lines.splitlines() if heading)
 
 
 @pytest.mark.parametrize("name", [info.name for info in app.registered_commands])
-def test_every_command_has_examples_that_it_takes(name: str) -> None:
+def test_every_command_has_valid_examples(name: str) -> None:
     shown = list(examples(name))
 
     assert shown
@@ -136,7 +140,7 @@ def test_the_two_commands_of_the_readme_are_the_ones_that_ci_runs() -> None:
     assert os.access(ROOT / ".ci" / "run", os.X_OK)
 
 
-def test_the_licence_is_whole_and_named() -> None:
+def test_licence_is_complete_and_declared() -> None:
     text = (ROOT / "LICENSE").read_text(encoding="utf-8")
 
     assert PYPROJECT["project"]["license"] == "Apache-2.0"
@@ -154,12 +158,12 @@ def test_the_tools_that_come_with_the_package_are_entry_points_too() -> None:
 
 
 def requirement(text: str) -> str:
-    found = re.match(r"[A-Za-z0-9._-]+", text)
-    assert found
-    return re.sub(r"[-_.]+", "-", found[0]).lower()
+    match = re.match(r"[A-Za-z0-9._-]+", text)
+    assert match
+    return re.sub(r"[-_.]+", "-", match[0]).lower()
 
 
-def test_the_lock_holds_all_that_development_needs_and_its_hashes() -> None:
+def test_lock_file_has_every_development_dependency_with_hashes() -> None:
     extras = PYPROJECT["project"]["optional-dependencies"]
     needed = {
         requirement(text) for text in (*PYPROJECT["project"]["dependencies"], *extras["recorder"], *extras["dev"])
@@ -170,8 +174,8 @@ def test_the_lock_holds_all_that_development_needs_and_its_hashes() -> None:
     assert len(locked) == len(re.findall(r"^\w", LOCK, re.MULTILINE))
 
 
-@pytest.mark.parametrize("path", WORKFLOWS, ids=named)
-def test_a_workflow_may_read_and_nothing_else(path: Path) -> None:
+@pytest.mark.parametrize("path", WORKFLOWS, ids=relative_name)
+def test_workflow_has_only_read_permission(path: Path) -> None:
     workflow = yaml.safe_load(path.read_text(encoding="utf-8"))
 
     assert workflow["permissions"] == {"contents": "read"}
@@ -182,7 +186,7 @@ def test_a_workflow_may_read_and_nothing_else(path: Path) -> None:
         assert [step["with"]["persist-credentials"] for step in checkouts] == [False]
 
 
-@pytest.mark.parametrize("path", WORKFLOWS, ids=named)
+@pytest.mark.parametrize("path", WORKFLOWS, ids=relative_name)
 def test_a_workflow_expands_no_input_in_a_script(path: Path) -> None:
     text = path.read_text(encoding="utf-8")
     steps = [step for job in yaml.safe_load(text)["jobs"].values() for step in job["steps"]]
@@ -192,7 +196,7 @@ def test_a_workflow_expands_no_input_in_a_script(path: Path) -> None:
 
 def test_replay_runs_on_every_python_that_is_named() -> None:
     tests = yaml.safe_load((ROOT / ".github" / "workflows" / "tests.yml").read_text(encoding="utf-8"))
-    named_here = re.findall(r"Python :: (3\.\d+)", "\n".join(PYPROJECT["project"]["classifiers"]))
+    classifier_versions = re.findall(r"Python :: (3\.\d+)", "\n".join(PYPROJECT["project"]["classifiers"]))
 
-    assert tests["jobs"]["replay"]["strategy"]["matrix"]["python"] == named_here
-    assert PYPROJECT["project"]["requires-python"] == f">={named_here[0]}"
+    assert tests["jobs"]["replay"]["strategy"]["matrix"]["python"] == classifier_versions
+    assert PYPROJECT["project"]["requires-python"] == f">={classifier_versions[0]}"

@@ -1,4 +1,4 @@
-"""A Runner that answers each command of helm with what it was told, and keeps account of them."""
+"""A Runner that returns scripted outcomes for helm commands, and records the commands."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
@@ -16,10 +16,10 @@ LOOKUP = "helm install sluiceway-live"
 
 
 @dataclass(frozen=True)
-class Answer:
-    """A command that ended."""
+class FinishedCommand:
+    """A command that has already finished."""
 
-    runner: "Answering"
+    runner: "ScriptedRunner"
     name: str
     outcome: Outcome
 
@@ -29,56 +29,56 @@ class Answer:
 
 
 @dataclass
-class Answering:
-    """Answers by the longest beginning of the command line that is known (``helm get metadata``)."""
+class ScriptedRunner:
+    """Picks the outcome by the longest matching prefix of the command line (``helm get metadata``)."""
 
     answers: Mapping[str, Outcome | list[Outcome]]
-    asked: list[Command] = field(default_factory=list)
+    calls: list[Command] = field(default_factory=list)
     waited: list[str] = field(default_factory=list)
 
     @property
     def lines(self) -> list[str]:
         """The command lines, in order."""
-        return [" ".join(command.argv) for command in self.asked]
+        return [" ".join(command.argv) for command in self.calls]
 
     def start(self, command: Command) -> Running:
-        self.asked.append(command)
+        self.calls.append(command)
         line = " ".join(command.argv)
-        name = max((known for known in self.answers if line.startswith(known)), key=len)
+        name = max((prefix for prefix in self.answers if line.startswith(prefix)), key=len)
         answer = self.answers[name]
-        return Answer(self, name, answer.pop(0) if isinstance(answer, list) else answer)
+        return FinishedCommand(self, name, answer.pop(0) if isinstance(answer, list) else answer)
 
     def run(self, command: Command) -> Outcome:
         return self.start(command).wait()
 
 
 @dataclass
-class World:
-    """A stack with a local chart, its runner, and what was concealed: after how many commands each value."""
+class HelmStack:
+    """A stack with a local chart. ``masked`` maps each masked value to the number of commands before it."""
 
     workplace: Workplace
-    runner: Answering
-    concealed: dict[str, int]
+    runner: ScriptedRunner
+    masked: dict[str, int]
 
 
-def world(root: Path, answers: Mapping[str, Outcome | list[Outcome]], **options: Any) -> World:
+def helm_stack(root: Path, answers: Mapping[str, Outcome | list[Outcome]], **options: Any) -> HelmStack:
     (root / "stack" / "web").mkdir(parents=True)
     (root / "stack" / "web" / "Chart.yaml").write_text("apiVersion: v2\nname: web\nversion: 0.1.0\n")
-    runner, concealed = Answering({LOOKUP: printed(), "helm history": printed(), **answers}), dict[str, int]()
+    runner, masked = ScriptedRunner({LOOKUP: printed(), "helm history": printed(), **answers}), dict[str, int]()
 
     def conceal(values: Iterable[str]) -> None:
         for value in values:
-            concealed.setdefault(value, len(runner.asked))
+            masked.setdefault(value, len(runner.calls))
 
     stack = Stack("shop/web", path="stack", tool="helm", options={**OPTIONS, **options})
     workplace = Workplace(stack, root, runner, root / "private", conceal=conceal)
-    return World(workplace, runner, concealed)
+    return HelmStack(workplace, runner, masked)
 
 
-def answered_by(answers: Mapping[str, Outcome], private: Path = Path("/nonexistent")) -> HelmClient:
+def scripted_client(answers: Mapping[str, Outcome], private: Path = Path("/nonexistent")) -> HelmClient:
     """Return the client of a stack that has no files."""
     stack = Stack("shop/web", path="stack", tool="helm", options=OPTIONS)
-    return HelmClient.for_stack(Workplace(stack, private, Answering(answers), private))
+    return HelmClient.for_stack(Workplace(stack, private, ScriptedRunner(answers), private))
 
 
 def returns_reason(function: Callable[..., Any]) -> Callable[..., Any]:

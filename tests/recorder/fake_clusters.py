@@ -56,8 +56,8 @@ class FakeCluster:
         return {"KUBECONFIG": str(self.kubeconfig)}
 
 
-class Nobody:
-    """An API server that is never asked."""
+class UnusedApiClient:
+    """Fails the test on any request."""
 
     def get(self, path: str) -> Any:
         raise AssertionError(path)
@@ -70,18 +70,18 @@ class Nobody:
 class FakeAdmin(Admin):
     """Logs the calls that it receives."""
 
-    kube: ApiClient = field(default_factory=Nobody)
-    account: list[str] = field(default_factory=list)
+    kube: ApiClient = field(default_factory=UnusedApiClient)
+    calls: list[str] = field(default_factory=list)
     pods: bool | None = None
 
     def reset(self, namespaces: Iterable[str]) -> None:
-        self.account.append(f"reset {' '.join(namespaces)}")
+        self.calls.append(f"reset {' '.join(namespaces)}")
 
     def allow_pods(self, *, allowed: bool) -> None:
         self.pods = allowed
 
     def read_objects(self) -> dict[str, dict[str, Any]]:
-        self.account.append("look")
+        self.calls.append("look")
         return {}
 
 
@@ -90,14 +90,14 @@ class FakeResources(Resources):
     """Resources with fake clusters."""
 
     admin: FakeAdmin = field(default_factory=FakeAdmin)
-    asked: list[tuple[str, str, int]] = field(default_factory=list)
+    calls: list[tuple[str, str, int]] = field(default_factory=list)
     lost: bool = False
 
     def get_cluster(self, kind: str, minor: str, *, nodes: int = 0) -> RunningCluster:
-        self.asked.append((kind, minor, nodes))
+        self.calls.append((kind, minor, nodes))
         return RunningCluster(FakeCluster(minor, self.directory / "kubeconfig", lost=self.lost), self.admin, NOW)
 
 
-def in_cache(cache: Path) -> Any:
-    """Return what finds the tools that a test wrote to ``cache``."""
+def tool_finder(cache: Path) -> Any:
+    """Return a function that finds the tools that a test wrote to ``cache``."""
     return lambda name, wanted: tools.need(name, wanted, {"XDG_CACHE_HOME": str(cache)})
