@@ -20,7 +20,6 @@ from sluiceway.adapters.kubernetes.errors.table import LOGIN_FAILED, NAME, Clust
 from sluiceway.adapters.kubernetes.helm_ownership import adoption_advice
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.versions import format_version
-from sluiceway.model.phrases import DRIFT_OFFERS_REPAIR
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 from sluiceway.processes import Outcome
@@ -29,9 +28,7 @@ CHART_FILE_PATTERN = r"[A-Za-z0-9_.][A-Za-z0-9_./+-]{0,300}"
 """The path of a file in a chart. A path with any other character is not shown."""
 
 ERRORS = ClusterErrorTables(
-    Path(__file__).with_name("errors.yaml"),
-    parts={"file": CHART_FILE_PATTERN},
-    phrases={"drift_offers_repair": [DRIFT_OFFERS_REPAIR.terminal]},
+    Path(__file__).with_name("errors.yaml"), parts={"file": CHART_FILE_PATTERN}
 )
 
 UndoState = Literal[

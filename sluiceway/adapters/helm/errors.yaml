@@ -1,7 +1,7 @@
 # Why helm failed, by what it wrote to stderr. ../known_errors.py explains the format.
 # This file extends ../kubernetes/errors/cluster.yaml. In `next`, `{release}` and `{namespace}` are those of the stack.
 
-# `<file>` and `{drift_offers_repair}` are defined in errors.py.
+# `<file>` is defined in errors.py.
 parts:
   invalid: '(?P<kind>[A-Za-z][A-Za-z0-9]{0,62})(?:\.[a-z0-9.-]{1,200})? "(?:(?P<object><name>)|<odd name>)" is invalid'
   refuses: '<server>'
@@ -159,7 +159,7 @@ errors:
     detail: conflict
     what: another field manager ({managers}) owns {fields}{in_object}which the chart sets
     next: >-
-      {drift_offers_repair}, which takes it back. Or add the field to options.ignoreDifferences.
+      `sluiceway drift` offers a repair, which takes it back. Or add the field to options.ignoreDifferences.
 
   # If no other release owns the object, `errors.py` gives the commands that hand it over instead.
   - id: not-owned
@@ -301,7 +301,7 @@ errors:
   - id: cancelled
     pattern: 'context canceled'
     what: helm was asked to end
-    next: Run it again.
+    next: Try again.
 
   # --- The chart and its values
 

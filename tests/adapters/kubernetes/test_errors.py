@@ -12,7 +12,6 @@ import sluiceway.adapters
 from sluiceway.adapters.exits import tool_missing_reason
 from sluiceway.adapters.helm.errors import UndoState
 from sluiceway.adapters.known_errors import KnownError
-from sluiceway.model.phrases import DRIFT_OFFERS_REPAIR
 from sluiceway.model.reasons import Detail
 from sluiceway.processes import End, Outcome
 from tests.adapters.kubernetes.random_trees import seeded_random
@@ -20,7 +19,7 @@ from tests.adapters.stderr_examples import CANARY, HELM, KUBECTL, Tool, everythi
 
 each_tool = pytest.mark.parametrize("tool", [KUBECTL, HELM], ids=["kubectl", "helm"])
 rounds = pytest.mark.parametrize("rounds", [2, pytest.param(40, marks=pytest.mark.slow)])
-NEXT_STEP_PLACEHOLDERS = {"{tool}", "{release}", "{namespace}", "{drift_offers_repair}"}
+NEXT_STEP_PLACEHOLDERS = {"{tool}", "{release}", "{namespace}"}
 
 
 def entries(tool: Tool) -> list[KnownError]:
@@ -37,9 +36,7 @@ def test_each_example_has_a_row_and_each_row_an_example(tool: Tool) -> None:
 
 @each_tool
 def test_each_example_gives_the_expected_reason(tool: Tool) -> None:
-    usual_steps = {
-        entry.id: entry.next.replace("{drift_offers_repair}", DRIFT_OFFERS_REPAIR.terminal) for entry in entries(tool)
-    }
+    usual_steps = {entry.id: entry.next for entry in entries(tool)}
 
     def row(example: str) -> dict[str, Any]:
         reason = tool.reason_of(example)

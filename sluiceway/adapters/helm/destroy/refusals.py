@@ -28,6 +28,7 @@ from sluiceway.adapters.kubernetes.neighbours import (
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 from sluiceway.model.text import join_names
 
 _DROP_IT_FIRST = (
@@ -102,4 +103,5 @@ def unlisted_claims_error(stateful_set: LiveObject) -> StepFailed:
 
 
 def _refuse(what: str, next_step: str, **names: str) -> StepFailed:
-    return StepFailed(Reason("preparation-failed", what, next_step, names=names))
+    reason = Reason("preparation-failed", what, next_step, names=names)
+    return StepFailed(Failure(reason, refused=True))
