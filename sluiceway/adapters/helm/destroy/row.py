@@ -171,12 +171,14 @@ def _describe_destroy(client: HelmClient, plan: DestroyPlan, release: Release) -
         for obj in filter(None, map(plan.live.get, hook_refs))
         if obj.address not in on_row and obj.namespace not in deleted_namespaces
     ]
+    # A hook deletes or replaces even a kept object that has its name.
+    untouched = [obj for obj in plan.kept if obj.address not in on_row]
     groups = {
         "DATA IS LOST: the cluster deletes these along with their owner, namespace or kind": (
             plan.taken_along
         ),
         "deletion had begun before this deploy": [obj for obj in plan.deleted if obj.deletion_time],
-        "helm leaves these objects of the release in the cluster": plan.kept,
+        "helm leaves these objects of the release in the cluster": untouched,
         "the volume claims of StatefulSets stay, with their data": plan.kept_claims,
         "the objects that earlier hooks created stay": left_by_hooks,
     }
