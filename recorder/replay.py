@@ -308,7 +308,7 @@ class _StepRun:
             runner: Runner = replaying_runner
             if self._capture_inputs:
                 inputs = self.printed[stack.id].inputs
-                runner = InputsRunner(runner, private, inputs, mask=self.player.masker.mask)
+                runner = InputsRunner(runner, private, inputs, mask=self._clean)
             if self.internals:
                 runner = InternalsRunner(runner, self.internals)
             if not self.lists_file_changes:

@@ -52,6 +52,8 @@ _LINE_WITH_ENDING = re.compile(r".+\n?|\n")
 _UNQUOTED_ARGUMENT = re.compile(r"[\w@%+=:,./<>-]+", re.ASCII)
 _SUBCOMMAND = re.compile(r"[a-z][a-z-]*")
 
+_LARGE_FILE_BYTES = 24 * 1024
+
 
 def dump(recording: Recording) -> str:
     """Return the content of the recording's file."""
@@ -71,18 +73,30 @@ def _format_recording(recording: Recording) -> Iterator[str]:
 
     yield "steps:"
     outputs = _OutputFormatter(recording)
+    anchors_by_file: dict[bytes, str] = {}
     for step, changed_files in with_changed_files(recording.steps):
         yield f"- {format_inline(step.action)}: {format_inline(step.name)}"
 
         if changed_files:
             yield "  files:"
         for name, content in changed_files.items():
-            value = "null" if content is None else format_block(content, indent=4)
+            value = "null" if content is None else _format_file(content, anchors_by_file)
             yield f"    {format_inline(name)}: {value}"
 
         yield "  commands:" if step.commands else "  commands: []"
         for command in step.commands:
             yield from _format_command(command, outputs)
+
+
+def _format_file(content: bytes, anchors_by_file: dict[bytes, str]) -> str:
+    """Return the YAML value for a file. A large one gets an anchor, so that copies are aliases."""
+    if len(content) < _LARGE_FILE_BYTES:
+        return format_block(content, indent=4)
+    if content in anchors_by_file:
+        return f"*{anchors_by_file[content]}"
+
+    anchor = anchors_by_file[content] = f"large_file_{len(anchors_by_file) + 1}"
+    return f"&{anchor} {format_block(content, indent=4)}"
 
 
 def _format_command(command: RecordedCommand, outputs: "_OutputFormatter") -> Iterator[str]:

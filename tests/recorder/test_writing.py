@@ -146,3 +146,14 @@ def test_a_document_is_loaded_as_pyyaml_loads_it(drawn):
 def test_yaml_that_no_recording_has_is_refused(text):
     with pytest.raises((yaml.YAMLError, ValueError, TypeError)):
         load_document(text.encode(), max_bytes=10**6, max_depth=8)
+
+
+def test_copies_of_a_large_file_are_written_once():
+    first, second = b"a" * 30_000, b"b" * 30_000
+    step = RecordedStep("preview", "preview", (), {"a": first, "b": second, "c": first, "d": second})
+    recording = replace(sample(), steps=(step,))
+
+    text = dump(recording)
+
+    assert len(text) < 61_000
+    assert parse_recording(text.encode(), FILE).steps == recording.steps
