@@ -3,6 +3,7 @@ description: >-
   cluster's key. A hash without any key still deploys. After a failed revision the approval covers the whole release.
 example: helm-basic
 repository: octo-org/shop
+showInputs: true
 showInternals: true
 stacks:
   - path: cases

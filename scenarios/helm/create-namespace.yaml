@@ -1,6 +1,7 @@
 description: The namespace of a new release is not there. The preview needs none, and the deploy makes it.
 example: helm-basic
 repository: octo-org/shop
+showInputs: true
 namespaces: []
 stacks:
   - path: charts/web

@@ -3,6 +3,7 @@ description: >-
   there. An upgrade creates none, and gives the command that does.
 example: helm-cases
 repository: octo-org/shop
+showInputs: true
 showInternals: true
 stacks:
   - {path: asks-for-kinds, tool: helm, options: {release: asks-for-kinds, namespace: shop, chart: ./}}

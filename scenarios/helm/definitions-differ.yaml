@@ -2,6 +2,7 @@ description: >-
   Custom objects that don't fit what the cluster serves: their kind or a field is newer, or unknown.
 example: helm-basic
 repository: octo-org/shop
+showInputs: true
 stacks:
   - {path: upgrading, tool: helm, options: {release: upgrading, namespace: shop, chart: ./}}
   - {path: needs-its-crds, tool: helm, options: {release: needs-its-crds, namespace: shop, chart: ./}}

@@ -2,6 +2,7 @@ description: >-
   StatefulSets are dropped or scaled down. The row names the volume claims that their retention policy deletes.
 example: helm-basic
 repository: octo-org/shop
+showInputs: true
 stacks:
   - {path: cases, tool: helm, options: {release: cases, namespace: shop, chart: ./}}
 steps:

@@ -3,6 +3,7 @@ description: >-
   is packaged, and the old copy is not rendered. Once all that is listed lies in the chart, nothing is built.
 example: helm-basic
 repository: octo-org/shop
+showInputs: true
 stacks:
   - path: charts/worker
     tool: helm

@@ -2,6 +2,7 @@ description: >-
   Each stack lists its dependencies in another way: under aliases, with a lock file, or in ranges of versions.
 example: helm-basic
 repository: octo-org/shop
+showInputs: true
 services: [charts]
 stacks:
   - {path: aliases, tool: helm, options: {release: aliases, namespace: shop, chart: ./}}

@@ -3,6 +3,7 @@ description: >-
   objects of the lowest.
 example: helm-basic
 repository: octo-org/shop
+showInputs: true
 showInternals: true
 stacks:
   - path: charts/worker

@@ -3,6 +3,7 @@ description: >-
   file. A stack that ends on the dependency `last` has passed all before it.
 example: helm-cases
 repository: octo-org/shop
+showInputs: true
 services: [charts]
 stacks:
   - {path: left-over, tool: helm, options: {release: left-over, namespace: shop, chart: ./}}

@@ -3,6 +3,7 @@ description: >-
   left in the cluster. The stacks have different time limits, from which helm's own follows.
 example: helm-cases
 repository: octo-org/shop
+showInputs: true
 showInternals: true
 stacks:
   - {path: cases, name: rolled-back, tool: helm, deployTimeout: 20, options: {release: rolled-back, namespace: shop, chart: ./, timeout: 3}}

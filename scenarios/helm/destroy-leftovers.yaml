@@ -1,6 +1,7 @@
 description: What stays after a destroy, and what changes while it runs. Each release is a case, and its name says which.
 example: helm-cases
 repository: octo-org/shop
+showInputs: true
 namespaces: [shop, other]
 showInternals: true
 stacks:

@@ -3,6 +3,7 @@ description: >-
   Job's service account is missing, so it has no pod and stays as it is.
 example: helm-cases
 repository: octo-org/shop
+showInputs: true
 stacks:
   - {path: cases, name: no-wait, tool: helm, options: {release: no-wait, namespace: shop, chart: ./, wait: false}}
   - {path: cases, name: for-jobs, tool: helm, options: {release: for-jobs, namespace: shop, chart: ./, waitForJobs: true}}

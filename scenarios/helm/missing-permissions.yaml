@@ -3,6 +3,7 @@ description: >-
   says what it could not do or check.
 example: helm-cases
 repository: octo-org/shop
+showInputs: true
 showInternals: true
 namespaces: [shop, other]
 stacks:

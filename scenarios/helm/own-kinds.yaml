@@ -3,6 +3,7 @@ description: >-
   next version uses a field that only its own crds have.
 example: helm-basic
 repository: octo-org/shop
+showInputs: true
 stacks:
   - path: charts/web
     tool: helm

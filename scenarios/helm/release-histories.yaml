@@ -3,6 +3,7 @@ description: >-
   deletes nothing. Otherwise the row says what the deploy starts from.
 example: helm-cases
 repository: octo-org/shop
+showInputs: true
 showInternals: true
 stacks:
   - {path: cases, name: uninstalled, tool: helm, options: {release: uninstalled, namespace: shop, chart: ./}}

@@ -3,6 +3,7 @@ description: >-
   named after its case. A published chart can't be searched, so signs decide whether it gets a dry run.
 example: helm-cases
 repository: octo-org/shop
+showInputs: true
 showInternals: true
 services: [charts]
 stacks:

@@ -2,6 +2,7 @@ description: >-
   What protect and autoDeploy need to know: what a change takes along, what runs code, and what was changed by hand.
 example: helm-cases
 repository: octo-org/shop
+showInputs: true
 showInternals: true
 stacks:
   - {path: cases, name: takes-along, tool: helm, protect: [PersistentVolumeClaim], options: {release: takes-along, namespace: shop, chart: ./}}

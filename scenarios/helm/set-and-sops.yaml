@@ -3,6 +3,7 @@ description: >-
   no hash.
 example: helm-cases
 repository: octo-org/shop
+showInputs: true
 showInternals: true
 services: [charts]
 values: true
