@@ -209,7 +209,8 @@ def explain_partial_backend(workplace: Workplace, failure: Failure) -> Failure:
     completed the backend during the recording.
     """
     reason = failure.reason
-    if reason.kind != "preparation-failed" or reason.exit_code is None or reason.detail is not None:
+    is_explained = bool(reason.id) or reason.detail is not None
+    if reason.kind != "preparation-failed" or reason.exit_code is None or is_explained:
         return failure
 
     module = Module(workplace.directory, TOOLS[workplace.stack.tool].suffixes)
