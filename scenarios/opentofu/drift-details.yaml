@@ -54,8 +54,6 @@ steps:
         name = "number"
         tags = { size = ["1.0", "2"][var.next] }
       }
-      resource "shelf_item" "revised" { name = "revised" }
-      output "revision" { value = shelf_item.revised.revision }
 
   # One reader is replaced because of a value that its source ignores. The other sources are not its cause.
   - {write: inputs/providers.tf, text: *providers}
@@ -76,6 +74,8 @@ steps:
       resource "terraform_data" "reader" {
         triggers_replace = [for source in shelf_item.source : jsondecode(source.tags.policy)]
       }
+      resource "shelf_item" "revised" { name = "revised" }
+      output "revision" { value = shelf_item.revised.revision }
       output "sizes" { value = length(terraform_data.reader.triggers_replace[0]) }
   - deploy: arranged
   - {write: shop/next.auto.tfvars, text: next = 1}

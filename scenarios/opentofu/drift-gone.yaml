@@ -2,6 +2,7 @@ description: >-
   A real provider: the time of a time_rotating is over, so it is gone at the next refresh.
 example: opentofu-basic
 repository: octo-org/shop
+values: true
 stacks: [{path: shop, tool: <tool>, options: {localState: true}}]
 steps:
   - write: shop/main.tf

@@ -3,6 +3,7 @@ description: >-
   the errors of init. Each stack is a case, and its name says which.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 keep: ['<data>/modules/*/**/*', '<data>/modules/*.json', '<root>/*/terraform.tfstate.d/*/']
 stacks:
   - {path: modules-replaced, tool: <tool>, options: {localState: true}}
@@ -21,6 +22,9 @@ stacks:
   - {path: local-other-directory, tool: <tool>, options: {backendConfig: {workspace_dir: states}}}
   - {path: function-error-without-secret, tool: <tool>}
   - {path: syntax-error-with-secret, tool: <tool>}
+  # Neither failure is explained by the partial backend.
+  - {path: partial, name: file-is-missing, tool: <tool>, options: {varFiles: [absent.tfvars]}}
+  - {path: partial, name: module-is-missing, tool: <tool>}
 steps:
   - remove: shop
   - {write: job.env, text: '# empty'}
@@ -80,6 +84,24 @@ steps:
       locals {
         password = "CANARY-credentials-in-a-snippet" oops
       }
+  # Secrets are masked before init. Each file has only one of the words for which it is searched.
+  - {write: syntax-error-with-secret/by-call.tf, text: 'locals { a = sensitive("CANARY-credentials-1") }'}
+  - {write: syntax-error-with-secret/by-name-1.tf, text: 'locals { passphrase = "CANARY-credentials-2" }'}
+  - {write: syntax-error-with-secret/by-name-2.tf, text: 'locals { secret = "CANARY-credentials-3" }'}
+  - {write: syntax-error-with-secret/by-name-3.tf, text: 'locals { token_wo = "CANARY-credentials-4" }'}
+  - {write: syntax-error-with-secret/by-name-4.tf, text: 'locals { apikey = "CANARY-credentials-5" }'}
+  - {write: syntax-error-with-secret/no-string.tf, text: 'locals { b = [sensitive(12345678), "only-beside-a-call"] }'}
+  - {write: syntax-error-with-secret/terraform.tfvars.json, text: '{"session": ["CANARY-credentials-6", "true", null]}'}
+  - {write: syntax-error-with-secret/session.tf, text: 'variable "session" { ephemeral = true }'}
+  # The error on line 9 comes before that on line 10. Blocks without a name are not read.
+  - write: syntax-error-with-secret/a-errors.tf
+    text: "\n\n\n\n\n\n\n\nvariable { sensitive = true }\nmodule { source = \"./a\" }\noutput {}\n"
+  - write: partial/main.tf
+    text: |
+      terraform {
+        backend "http" {}
+      }
+      module "absent" { source = "./absent" }
   - preview: recorded
-    environment: {SLUICEWAY_SEAL_KEY: the-key-of-a-stack-without-a-state, TF_CLI_ARGS: -compact-warnings}
+    environment: {SLUICEWAY_SEAL_KEY: the-key-of-a-stack-without-a-state, TF_CLI_ARGS: -compact-warnings -var-file ../empty.tfvars}
   - {preview: recorded, name: force-copy, stack: local-needs-migration, environment: {TF_CLI_ARGS_init: -upgrade -force-copy}}

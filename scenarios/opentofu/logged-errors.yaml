@@ -124,5 +124,7 @@ steps:
       {"variable": {"unused": {"sensitive": true, "default": "CANARY-credentials-unused"}},
        "output": {"number": {"value": "${parseint(\"ten\", 10)}"}}}
   - {write: cases/kept-misspelled/main.tf, text: 'output "name" { value = local.misspelled }'}
+  # The location of this error is no file.
+  - {write: cases/kept-unclosed/main.tf, text: 'variable "kept_unclosed" { type = list(string) }'}
   - preview: recorded
-    environment: {TF_VAR_cut_marked: '{other = 1}', TF_VAR_kept_plain: '{other = 1}'}
+    environment: {TF_VAR_cut_marked: '{other = 1}', TF_VAR_kept_plain: '{other = 1}', TF_VAR_kept_unclosed: '[1'}

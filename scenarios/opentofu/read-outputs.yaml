@@ -3,6 +3,7 @@ description: >-
   Reading a local workspace leaves no directory behind. The states are written by hand.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 keep: ['<root>/*/terraform.tfstate.d/*/']
 showInputs: true
 stacks:

@@ -187,6 +187,56 @@ steps:
       }
   - {write: cases/unknown-path/data/a.txt, text: counts}
 
+  # Code that looks like a reference and is none, or selects less than it reads. One data source is read in the deploy.
+  - write: cases/odd-references/main.tf
+    text: |
+      variable "next" { default = "0" }
+      data "terraform_remote_state" "whole" {
+        backend = "local"
+        config  = { path = "../../network.json" }
+      }
+      data "terraform_remote_state" "deferred" {
+        backend    = "local"
+        config     = { path = "../../network.json" }
+        depends_on = [terraform_data.db]
+      }
+      module "outputs" { source = "./outputs" }
+      locals {
+        é       = [for _, number in [1, 2] : number]
+        by_key  = "../../files/by-key.txt"
+        spread  = max(local.é...)
+        no_path = file("no-template.txt")
+      }
+      resource "terraform_data" "db" {
+        triggers_replace = var.next
+        provisioner "local-exec" {
+          command = "echo ${self.id} ${local.spread} ${length(local.no_path)} ${length(jsonencode(data.terraform_remote_state.whole))}"
+          environment = {
+            module = "a"
+            local  = "b"
+            absent = try(module.outputs["absent"], "")
+          }
+        }
+      }
+  - {write: cases/odd-references/outputs/main.tf, text: 'output "any" { value = "../../files/by-any-output.txt" }'}
+  - {write: cases/odd-references/no-template.txt, text: '${file(computed)}'}
+  - {write: files/by-key.txt, text: counts}
+  - {write: files/by-any-output.txt, text: counts}
+
+  # Only the whole plan shows that a read is no change.
+  - write: cases/only-a-read/main.tf
+    text: |
+      check "network" {
+        data "terraform_remote_state" "network" {
+          backend = "local"
+          config  = { path = "../../network.json" }
+        }
+        assert {
+          condition     = data.terraform_remote_state.network.outputs.count == 1
+          error_message = "Never."
+        }
+      }
+
   - deploy: arranged
   - {write: cases/removed-and-delete/main.tf, text: '# Its object is named in the other file.'}
   - write: cases/removed-and-delete/removed.tf

@@ -4,6 +4,7 @@ description: >-
   each plan that needs one fails.
 example: opentofu-basic
 repository: octo-org/shop
+showInternals: true
 keep: ['<root>/*/.terraform.lock.hcl', '<data>/providers/*/*/*/*/*/']
 stacks:
   - {path: a-in-checkout, name: first, tool: <tool>}

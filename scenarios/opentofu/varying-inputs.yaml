@@ -3,6 +3,7 @@ description: >-
   approval covers. Nothing that is called "unnamed" is in either list.
 example: opentofu-shelf
 repository: octo-org/shop
+showInternals: true
 stacks:
   - {path: names, tool: <tool>, options: {localState: true}}
   - path: stated

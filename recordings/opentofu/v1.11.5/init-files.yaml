@@ -4,8 +4,8 @@ description: Where fetched modules are kept, when a local backend with workspace
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.11.5}
-digest: sha256:1e09348e29c59f05d9e96b98132b034a5e30908b2c3937c4247c32f90f953d1c
-scenario_digest: sha256:2f6b6699c8b03e9c67ca68b350d53cdc
+digest: sha256:71049a020f4d8a5e8bbadc15fff437ae691d8647145b9431a78c189bf62e7942
+scenario_digest: sha256:1c70b2e8fe4d2bd5687ed26eb11f5987
 steps:
 - preview: preview
   files:
@@ -110,6 +110,11 @@ steps:
       AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
       AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
       AAAAAAAAAAAAAACoNARVAAgAAA==
+    partial/main.tf: |
+      terraform {
+        backend "http" {}
+      }
+      module "absent" { source = "./absent" }
     sluiceway.yaml: |
       stacks:
       - path: modules-replaced
@@ -161,10 +166,47 @@ steps:
         tool: opentofu
       - path: syntax-error-with-secret
         tool: opentofu
+      - path: partial
+        name: file-is-missing
+        tool: opentofu
+        options:
+          varFiles:
+          - absent.tfvars
+      - path: partial
+        name: module-is-missing
+        tool: opentofu
+    syntax-error-with-secret/a-errors.tf: |2
+
+
+
+
+
+
+
+
+      variable { sensitive = true }
+      module { source = "./a" }
+      output {}
+    syntax-error-with-secret/by-call.tf: |-
+      locals { a = sensitive("CANARY-credentials-1") }
+    syntax-error-with-secret/by-name-1.tf: |-
+      locals { passphrase = "CANARY-credentials-2" }
+    syntax-error-with-secret/by-name-2.tf: |-
+      locals { secret = "CANARY-credentials-3" }
+    syntax-error-with-secret/by-name-3.tf: |-
+      locals { token_wo = "CANARY-credentials-4" }
+    syntax-error-with-secret/by-name-4.tf: |-
+      locals { apikey = "CANARY-credentials-5" }
     syntax-error-with-secret/main.tf: |
       locals {
         password = "CANARY-credentials-in-a-snippet" oops
       }
+    syntax-error-with-secret/no-string.tf: |-
+      locals { b = [sensitive(12345678), "only-beside-a-call"] }
+    syntax-error-with-secret/session.tf: |-
+      variable "session" { ephemeral = true }
+    syntax-error-with-secret/terraform.tfvars.json: |-
+      {"session": ["CANARY-credentials-6", "true", null]}
   commands:
   - run: tofu version -json
     env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
@@ -348,6 +390,29 @@ steps:
     stdout: |
       {"format_version":"1.2","terraform_version":"1.11.5","planned_values":{"root_module":{"resources":[{"address":"terraform_data.reader","mode":"managed","type":"terraform_data","name":"reader","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":".terraform/modules/stale/net","triggers_replace":null},"sensitive_values":{}}]}},"resource_changes":[{"address":"terraform_data.reader","mode":"managed","type":"terraform_data","name":"reader","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":".terraform/modules/stale/net","triggers_replace":null},"after_unknown":{"id":true,"output":true},"before_sensitive":false,"after_sensitive":{}}}],"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.reader","mode":"managed","type":"terraform_data","name":"reader","provider_config_key":"terraform","expressions":{"input":{"references":["module.stale.directory","module.stale"]}},"schema_version":0}],"module_calls":{"stale":{"source":"<root>/net.tgz//net","module":{"outputs":{"directory":{"expression":{"references":["path.module"]}}}}},"valid":{"source":"git::file:///absent/net.git","module":{}}}}},"timestamp":"<time>","errored":false}
   - run: tofu init -input=false -no-color
+    in: <root>/partial
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    exit: 1
+    stdout: |2
+
+      Initializing the backend...
+      Initializing modules...
+      - absent in 
+    stderr: |2+
+
+      Error: Unreadable module directory
+
+      Unable to evaluate directory symlink: lstat absent: no such file or directory
+
+
+      Error: Unreadable module directory
+
+      The directory  could not be read for module "absent" at main.tf:4.
+
+    wrote:
+      <data>/modules/modules.json: |-
+        {"Modules":[{"Key":"","Source":"","Dir":"."},{"Key":"absent","Source":"./absent","Dir":""}]}
+  - run: tofu init -input=false -no-color
     in: <root>/syntax-error-with-secret
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     exit: 1
@@ -358,6 +423,102 @@ steps:
 
       The OpenTofu configuration must be valid before initialization so that
       OpenTofu can determine which modules and providers need to be installed.
+
+      Error: Missing name for variable
+
+        on a-errors.tf line 9, in variable:
+         9: variable { sensitive = true }
+
+      All variable blocks must have 1 labels (name).
+
+
+      Error: Missing name for variable
+
+        on a-errors.tf line 9, in variable:
+         9: variable { sensitive = true }
+
+      All variable blocks must have 1 labels (name).
+
+
+      Error: Missing name for variable
+
+        on a-errors.tf line 9, in variable:
+         9: variable { sensitive = true }
+
+      All variable blocks must have 1 labels (name).
+
+
+      Error: Missing name for variable
+
+        on a-errors.tf line 9, in variable:
+         9: variable { sensitive = true }
+
+      All variable blocks must have 1 labels (name).
+
+
+      Error: Missing name for module
+
+        on a-errors.tf line 10, in module:
+        10: module { source = "./a" }
+
+      All module blocks must have 1 labels (name).
+
+
+      Error: Missing name for module
+
+        on a-errors.tf line 10, in module:
+        10: module { source = "./a" }
+
+      All module blocks must have 1 labels (name).
+
+
+      Error: Missing name for module
+
+        on a-errors.tf line 10, in module:
+        10: module { source = "./a" }
+
+      All module blocks must have 1 labels (name).
+
+
+      Error: Missing name for module
+
+        on a-errors.tf line 10, in module:
+        10: module { source = "./a" }
+
+      All module blocks must have 1 labels (name).
+
+
+      Error: Missing name for output
+
+        on a-errors.tf line 11, in output:
+        11: output {}
+
+      All output blocks must have 1 labels (name).
+
+
+      Error: Missing name for output
+
+        on a-errors.tf line 11, in output:
+        11: output {}
+
+      All output blocks must have 1 labels (name).
+
+
+      Error: Missing name for output
+
+        on a-errors.tf line 11, in output:
+        11: output {}
+
+      All output blocks must have 1 labels (name).
+
+
+      Error: Missing name for output
+
+        on a-errors.tf line 11, in output:
+        11: output {}
+
+      All output blocks must have 1 labels (name).
+
 
       Error: Missing newline after argument
 

@@ -4,8 +4,8 @@ description: Errors without a location, of variables, and of one argument beside
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
-digest: sha256:0e3fa264b13400cc1809ab1b479f769755d877a1356c0e089321209dfcc4d3b6
-scenario_digest: sha256:99a049e51e2f684446e28b0f6ca33b08
+digest: sha256:64eb89c7a95eb22a68ef1683575bb420574f645906eb996600964b20f7a935cb
+scenario_digest: sha256:3f6f5bf152d6598135f832f3cbc6575e
 steps:
 - preview: preview
   files:
@@ -58,6 +58,8 @@ steps:
       }
     cases/kept-misspelled/main.tf: |-
       output "name" { value = local.misspelled }
+    cases/kept-unclosed/main.tf: |-
+      variable "kept_unclosed" { type = list(string) }
     cases/providers/main.tf: |
       terraform {
         required_providers {
@@ -256,6 +258,21 @@ steps:
     stdout: |
       {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
       {"@level":"error","@message":"Error: Reference to undeclared local value","@module":"tofu.ui","@timestamp":"<time>","diagnostic":{"severity":"error","summary":"Reference to undeclared local value","detail":"A local value with the name \"misspelled\" has not been declared.","range":{"filename":"main.tf","start":{"line":1,"column":25,"byte":24},"end":{"line":1,"column":41,"byte":40}},"snippet":{"context":"output \"name\"","code":"output \"name\" { value = local.misspelled }","start_line":1,"highlight_start_offset":24,"highlight_end_offset":40,"values":[]}},"type":"diagnostic"}
+  - run: tofu init -input=false -no-color
+    in: <root>/cases/kept-unclosed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/cases/kept-unclosed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    exit: 1
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"error","@message":"Error: No value for required variable","@module":"tofu.ui","@timestamp":"<time>","diagnostic":{"severity":"error","summary":"No value for required variable","detail":"The root module input variable \"kept_unclosed\" is not set, and has no default value. Use a -var or -var-file command line argument to provide a value for this variable.","range":{"filename":"main.tf","start":{"line":1,"column":1,"byte":0},"end":{"line":1,"column":25,"byte":24}},"snippet":{"context":null,"code":"variable \"kept_unclosed\" { type = list(string) }","start_line":1,"highlight_start_offset":0,"highlight_end_offset":24,"values":[]}},"type":"diagnostic"}
+      {"@level":"error","@message":"Error: Unterminated tuple constructor expression","@module":"tofu.ui","@timestamp":"<time>","diagnostic":{"severity":"error","summary":"Unterminated tuple constructor expression","detail":"There is no corresponding closing bracket before the end of the file. This may be caused by incorrect bracket nesting elsewhere in this file.","range":{"filename":"<value for var.kept_unclosed>","start":{"line":1,"column":1,"byte":0},"end":{"line":1,"column":2,"byte":1}}},"type":"diagnostic"}
+  - run: tofu state pull
+    in: <root>/cases/kept-unclosed
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
   - run: tofu init -input=false -no-color
     in: <root>/cases/providers
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
