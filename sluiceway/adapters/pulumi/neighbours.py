@@ -14,6 +14,7 @@ from sluiceway.adapters.pulumi.errors import fetch_resources
 from sluiceway.adapters.pulumi.output.events import resource_type
 from sluiceway.adapters.pulumi.project.project_file import read_project
 from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 from sluiceway.model.stacks import Stack
 
 _FILE_SCHEME = "file://"
@@ -46,7 +47,7 @@ def locate_state(stack: Stack, root: Path, environment: Mapping[str, str]) -> St
 
 
 def check_nothing_is_shared(workplace: Workplace, resources: Sequence[Tree]) -> None:
-    """Raise ``StepFailed`` if a living stack may have the same state, or has one of its objects."""
+    """Refuse the destroy if a living stack may have the same state, or has one of its objects."""
     stack = workplace.stack
     own_location = locate_state(stack, workplace.root, workplace.environment)
     deleted = _index_objects(
@@ -61,13 +62,13 @@ def check_nothing_is_shared(workplace: Workplace, resources: Sequence[Tree]) -> 
         if environment is not None:
             location = locate_state(neighbour, workplace.root, environment)
         if location is None or own_location is None:
-            raise StepFailed(_unreadable_reason(neighbour))
+            raise _refusal(_unreadable_reason(neighbour))
 
         backends = {location.backend, own_location.backend} - {""}
         if len(backends) > 1:
             continue
         if (location.project, location.stack) == (own_location.project, own_location.stack):
-            raise StepFailed(_same_state_reason(neighbour))
+            raise _refusal(_same_state_reason(neighbour))
         if deleted:
             _check_objects(workplace, neighbour, deleted)
 
@@ -78,13 +79,13 @@ def _check_objects(
     try:
         resources = fetch_resources(workplace, commands.export(replace(workplace, stack=neighbour)))
     except StepFailed:
-        raise StepFailed(_unreadable_reason(neighbour)) from None
+        raise _refusal(_unreadable_reason(neighbour)) from None
 
     for identity, resource in _index_objects(resources).items():
         own_resource = deleted.get(identity)
         # Stacks in different accounts or clusters often have equal ids. Only an import shares one.
         if own_resource and (resource.get("importID") or own_resource.get("importID")):
-            raise StepFailed(_same_object_reason(neighbour, as_string(own_resource.get("urn"))))
+            raise _refusal(_same_object_reason(neighbour, as_string(own_resource.get("urn"))))
 
 
 def _index_objects(resources: Iterable[Tree]) -> dict[tuple[str, str], Tree]:
@@ -94,6 +95,10 @@ def _index_objects(resources: Iterable[Tree]) -> dict[tuple[str, str], Tree]:
         for resource in resources
         if resource.get("id") and not resource.get("external")
     }
+
+
+def _refusal(reason: Reason) -> StepFailed:
+    return StepFailed(Failure(reason, refused=True))
 
 
 def _unreadable_reason(neighbour: Stack) -> Reason:
