@@ -333,8 +333,8 @@ def _read_plan(
     )
 
     plan_file = request.plan_file if workplace.stack.options.get("exactPlan", True) else None
-    if plan_file:
-        saved_plan.relax_plan(plan_file, root, values, context.project)
+    if plan_file and printout.plan:
+        saved_plan.relax_plan(plan_file, printout.plan, root, values, context.project)
     file_digest = file_sha256(plan_file) if plan_file else ""
 
     side_builder = SideBuilder(secrets, options, random_names)

@@ -27,21 +27,31 @@ _MISSING_STEPS_ERROR = re.compile(
 )
 
 
-def relax_plan(file: Path, root: Step | None, values: PlannedValues, project: Project) -> None:
-    """Mark the values that no deploy could match as unknown, which Pulumi doesn't compare."""
+def relax_plan(
+    file: Path, content: bytes, root: Step | None, values: PlannedValues, project: Project
+) -> None:
+    """Mark the values that no deploy could match as unknown, which Pulumi doesn't compare.
+
+    ``content`` is what Pulumi wrote to ``file``.
+    """
+    outputs_by_urn = {}
     if root:
         # An exported resource has one more key in a preview than in a deploy.
         outputs = values.for_step(root)
-        names = {name for name, value in outputs.items() if has_exported_resource(value)}
-        _mark_unknown(file, "outputDiff", {root.urn: names})
+        outputs_by_urn[root.urn] = {key for key in outputs if has_exported_resource(outputs[key])}
 
+    inputs_by_urn = {}
     if project.program_directory != project.file.parent:
         # Pulumi compares an unhashed asset by its content, but looks for the file beside the
         # project file instead of the program. The seal covers that content.
-        keys_by_urn = {}
         for urn, inputs in values.new_values.items():
-            keys_by_urn[urn] = {key for key, value in inputs.items() if _has_unhashed_file(value)}
-        _mark_unknown(file, "inputDiff", keys_by_urn)
+            inputs_by_urn[urn] = {key for key in inputs if _has_unhashed_file(inputs[key])}
+
+    if any(outputs_by_urn.values()) or any(inputs_by_urn.values()):
+        plan = _parse_plan(content)
+        _mark_unknown(plan, "outputDiff", outputs_by_urn)
+        _mark_unknown(plan, "inputDiff", inputs_by_urn)
+        file.write_text(json.dumps(plan), "ascii")
 
 
 def check_plan_is_usable(changes: Iterable[PlannedChange]) -> None:
@@ -113,25 +123,18 @@ def _has_unhashed_file(value: Any) -> bool:
     return any(asset.get("path") for asset in find_unhashed_assets(value))
 
 
-def _mark_unknown(file: Path, diff_name: str, keys_by_urn: Mapping[str, set[str]]) -> None:
-    if not any(keys_by_urn.values()):
-        return
-    plan = _read_plan(file)
-    if not plan:
-        return
-
+def _mark_unknown(plan: Tree, diff_name: str, keys_by_urn: Mapping[str, set[str]]) -> None:
     for urn, keys in keys_by_urn.items():
         goal = get_child(get_child(plan.get("resourcePlans"), urn), "goal")
         diff = as_mapping(get_child(goal, diff_name))
         for section in (as_mapping(diff.get("adds")), as_mapping(diff.get("updates"))):
             for key in keys & section.keys():
                 section[key] = UNKNOWN
-    file.write_text(json.dumps(plan), "ascii")
 
 
-def _read_plan(file: Path) -> Tree:
+def _parse_plan(content: bytes) -> Tree:
+    """Parse a plan so that it can be written again. ``load_object`` turns numbers into strings."""
     try:
-        # A replay leaves the file empty.
-        return as_mapping(json.loads(file.read_bytes() or "{}"))
-    except (OSError, ValueError, RecursionError):
+        return as_mapping(json.loads(content))
+    except (ValueError, RecursionError):
         raise UnreadableOutput("the saved plan", "JSON") from None
