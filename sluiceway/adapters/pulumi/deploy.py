@@ -172,9 +172,8 @@ def _read_result(
 
 def _list_completed_steps(stream: EventStream) -> list[Step]:
     # A component is in the state from its first event, and has a second only if it has outputs.
-    component_steps = [
-        step for step in stream.begun if step.is_component and step.op in ("create", "update")
-    ]
+    ops = ("create", "update", "same")
+    component_steps = [step for step in stream.begun if step.is_component and step.op in ops]
     return stream.finished + component_steps
 
 
