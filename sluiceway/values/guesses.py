@@ -79,7 +79,7 @@ _SECRET_FORMS = (
     ("jdbc:oracle:", r"\bjdbc:oracle:\w++:\w++/(?P<secret>[^\s@]{1,256}+)@"),
     ("login ", r"\blogin \S{1,256}+ password (?P<secret>\S++)"),
     ("password:", r"(?i)(?<![\w:/-])password:(?P<secret>[^\s\"',;:]++)"),
-    ("bearer ", r"\bBearer (?![a-z]++\b)(?P<secret>[\w.~+/=-]{8,}+)"),
+    ("bearer ", r"\bBearer (?![a-z-]++\.?(?![\w.~+/=-]))(?P<secret>[\w.~+/=-]{8,}+)"),
     ("basic ", r"\bBasic (?![A-Z]?[a-z]++\b)(?P<secret>[\w+/=]{8,}+)"),
     ("@tcp(", r"(?<![\w.-])[\w.-]++:(?P<secret>\S{1,256})@tcp\("),
     (" '", r"(?i)\b(?:password|identified by) '(?P<secret>[^'\n]++)"),

@@ -56,6 +56,7 @@ GUESSED = [
     f"Server=db;Password=a {SECRET};Port=1",
     f"app:{SECRET}@tcp(db:3306)/shop",
     f"curl -H 'Authorization: Bearer {SECRET}'",
+    f"Bearer sk-{SECRET}",
     f"[db]\npassword = a {SECRET}\n",
     f"A=1\nexport API_KEY='a\n{SECRET}'\n",
     f"port 6379\nrequirepass {SECRET}\n",
