@@ -3,6 +3,7 @@ description: >-
   its name says which.
 example: pulumi-cases
 repository: octo-org/shop
+values: true
 steps:
   - write: lab/__main__.py
     text: |

@@ -1,6 +1,7 @@
 description: A secret changes beside a resource that is exported as a whole. Pulumi's plan lists that output every time.
 example: pulumi-python
 repository: octo-org/shop
+showInputs: true
 showInternals: true
 values: true
 steps:

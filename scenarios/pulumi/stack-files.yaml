@@ -3,6 +3,7 @@ description: >-
   checkout. One that SOPS encrypted is refused.
 example: pulumi-cases
 repository: octo-org/shop
+showInputs: true
 steps:
   - write: lab/Pulumi.yaml
     text: |

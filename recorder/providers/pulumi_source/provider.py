@@ -2,6 +2,7 @@
 
 A ``shelf:index:Item`` is stored as the file ``$SHELF_DIR/<id>.json``. A ``shelf:index:Crate`` is an
 item that accepts any property, and whose ``style`` makes it report changes as other providers do.
+If a crate has the property ``reports``, it reports exactly the paths in that list as changed.
 
 This file runs in the Python of the tool ``pulumi-sdk``, so it can't import the recorder.
 """
@@ -106,6 +107,10 @@ class Shelf(sdk.Provider):
             delete_before_replace="slot" in changed_keys,
         )
         apply_style(response, new.get("style"))
+        if "reports" in new:
+            update = sdk.PropertyDiff(sdk.PropertyDiffKind.UPDATE, input_diff=False)
+            response.changes = True
+            response.detailed_diff = dict.fromkeys(new["reports"], update)
         return response
 
     async def create(self, request: Any) -> Any:
