@@ -131,7 +131,9 @@ class TreeDiff:
         names = self._item_names([*old_nodes, *new_nodes], new.path)
         old_items = _item_sides(old, names[: len(old_nodes)])
         new_items = _item_sides(new, names[len(old_nodes) :])
-        new_index_of = pair_by_names(old_nodes, new_nodes, names)
+        new_index_of = pair_by_names(
+            old_nodes, new_nodes, names or self._limit_types([*old_nodes, *new_nodes], new.path)
+        )
 
         kept_indexes = []
         for old_index, old_item in enumerate(old_items):
@@ -156,6 +158,14 @@ class TreeDiff:
         if self._live.is_secret:
             return []
         return name_items(items, path, self._merge_keys(path))
+
+    def _limit_types(self, items: list[Any], path: Path) -> list[str]:
+        """Identify the items of a LimitRange, which rows name by their index.
+
+        Similarity can't pair them: a new ``max`` also changes the defaults copied from it.
+        """
+        is_limit_range = (self._live.group, self._live.kind) == ("", "LimitRange")
+        return name_items(items, path, ["type"]) if is_limit_range else []
 
     def _merge_keys(self, path: Path) -> list[str]:
         # A nested list has the same merge keys in every item of the outer list.

@@ -47,6 +47,18 @@ def test_a_variable_has_its_name_and_both_values():
     assert (added.before, added.after) == (MISSING, OTHER)
 
 
+def test_a_changed_item_of_a_limit_range_is_not_removed_and_added():
+    def limit_range(cpu: str) -> dict[str, Any]:
+        item = {"type": "Container", **{key: {"cpu": cpu} for key in ("max", "default", "defaultRequest")}}
+        return {"apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": "a"}, "spec": {"limits": [item]}}
+
+    sides = sides_of(limit_range("2"), limit_range("3"))
+
+    assert {path: (side.before, side.after) for path, side in sides.items()} == {
+        f"spec.limits[0].{key}.cpu": ("2", "3") for key in ("max", "default", "defaultRequest")
+    }
+
+
 def test_a_reordered_list_has_only_its_names():
     [side] = sides_of(pod(env=[LITERAL, OTHER]), pod(env=[OTHER, LITERAL])).values()
 
