@@ -5,6 +5,7 @@ takes a field from a manager that a plain deploy must not override. One hash cov
 the drift, so both come from the preview's own readings, and no further command is run.
 """
 
+import shlex
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -27,7 +28,6 @@ from sluiceway.adapters.kubernetes.wording import conflict_names, describe_field
 from sluiceway.model.changes import Change, sort_changes
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path
-from sluiceway.model.phrases import DEPLOY_REPAIR
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound
 
@@ -170,7 +170,8 @@ def _find_conflict(kubectl: Kubectl, objects: Iterable[ObjectClaims]) -> Reason 
     conflicts = _to_drift(objects, lambda claim: claim.conflicting_paths)
     if not conflicts:
         return None
-    repair = DEPLOY_REPAIR.for_stack(kubectl.workplace.stack.id)
+    stack_id = shlex.quote(kubectl.workplace.stack.id)
+    repair = f"deploy the repair that `sluiceway drift {stack_id}` offers"
     return Reason(
         "tool-error",
         "another field manager owns fields that the deploy would change: "

@@ -1,5 +1,6 @@
 """Writes the notes of a row, and decides whether a stack without changes still needs a deploy."""
 
+import shlex
 from collections.abc import Iterator
 from typing import NamedTuple
 
@@ -13,7 +14,6 @@ from sluiceway.adapters.kubectl.replaced_jobs import running_job_notes
 from sluiceway.adapters.kubectl.saved_set import SavedSet
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.waiting.readiness import has_readiness
-from sluiceway.model.phrases import DEPLOY_COMMAND
 from sluiceway.model.text import join_names
 
 
@@ -91,7 +91,7 @@ def assess_upkeep(
     if ownership.changes or is_deploy:
         deploy_phrase = "the deploy"
     else:
-        deploy_phrase = DEPLOY_COMMAND.for_stack(workplace.stack.id)
+        deploy_phrase = f"`sluiceway deploy {shlex.quote(workplace.stack.id)}`"
 
     notes = [*format_grouped_notes(leftovers.kept_by_others), *ownership.notes]
     notes += takeover_notes(
