@@ -41,6 +41,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Diff, sort_changes
 from sluiceway.model.facts import Facts
 from sluiceway.model.reasons import Reason
+from sluiceway.model.results import Failure
 from sluiceway.model.rows import Footprint
 from sluiceway.model.text import join_names
 
@@ -60,7 +61,7 @@ def preview_destroy(workplace: Workplace, *, keep: bool) -> Preview:
     kubectl = Kubectl.for_stack(workplace)
     stack_id = workplace.stack.id
     if not kubectl.target.prune:
-        raise StepFailed(_no_prune_reason(stack_id))
+        raise StepFailed(Failure(_no_prune_reason(stack_id), refused=True))
 
     inventory = read_inventory_with_predecessors(kubectl)
     if not inventory.config_maps:
@@ -188,7 +189,8 @@ def _check_contents(deletes: Iterable[Candidate], neighbours: Sequence[Neighbour
 def _refusal(cause: str, next_step: str, *, addresses: Iterable[str]) -> StepFailed:
     names = {"objects": ", ".join(addresses)}
     what = f"The stack can't be destroyed: {cause}"
-    return StepFailed(Reason("preparation-failed", what, next_step, names=names))
+    reason = Reason("preparation-failed", what, next_step, names=names)
+    return StepFailed(Failure(reason, refused=True))
 
 
 def _no_prune_reason(stack_id: str) -> Reason:
