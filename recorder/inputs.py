@@ -52,6 +52,12 @@ class InputsRunner:
                 candidates = [path, *sorted(path.glob("*"))]
                 yield from (file for file in candidates if file.is_file())
 
+        # A tool that reads "." in a private copy of the repo may read any file of that copy.
+        if "." in command.argv:
+            for copy in map(Path, command.originals):
+                if copy.is_relative_to(self.private):
+                    yield from (file for file in sorted(copy.rglob("*")) if file.is_file())
+
     def _find_built_copies(self, command: Command) -> Iterator[Path]:
         """Yield the copies that a command names or runs in. A job builds them for all stacks."""
         for copy in map(Path, command.originals):

@@ -151,6 +151,8 @@ class _TakePlayer:
         def open_runner(stack: Stack, minutes: float | None, private: Path) -> Iterator[Runner]:
             # A neighbouring stack of another tool gets that tool, if an outside step uses it too.
             tool, version = self.tools.get(stack.tool, self.tools[self.scenario.tool])
+            # Only the adapter's own wait runs out of time. Its commands must finish.
+            minutes = None if step.out_of_time else minutes
             with ProcessRunner(
                 environment=self._build_environment(tool, version, number) | step_variables,
                 relay=self.job.log,
@@ -159,7 +161,9 @@ class _TakePlayer:
                 grace=GRACE_SECONDS,
                 write_grace=GRACE_SECONDS,
             ) as runner:
-                yield RecordingRunner(runner, self.root, private, tape, before_command)
+                yield RecordingRunner(
+                    runner, self.root, private, tape, before_command, step.out_of_time
+                )
                 if tape is not None:
                     tape.finish()
 

@@ -2,7 +2,7 @@
 
 import threading
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from recorder.record.kept_files import read_kept_files
@@ -93,8 +93,13 @@ class RecordingRunner:
     before_command: Callable[[Command], None]
     """Called with each command, which starts when the call returns."""
 
+    ignores_time_limits: bool = False
+    """Whether a command may run for longer than its own ``seconds``."""
+
     def start(self, command: Command) -> Running:
         self.before_command(command)
+        if self.ignores_time_limits:
+            command = replace(command, seconds=None)
         if self.tape is None:
             return self.inner.start(command)
 

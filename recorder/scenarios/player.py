@@ -43,6 +43,8 @@ For a preview, drift check or deploy, it is the row without ``seconds``, plus th
 """
 
 _MAX_PARALLEL_REQUESTS = 16
+_OUT_OF_TIME_MINUTES = 0.0001
+"""This is shorter than the first pause of a wait, so a fast machine gets no second attempt."""
 
 
 class InvalidConfigError(ScenarioError):
@@ -206,6 +208,7 @@ class Player(Host):
             stack,
             approve=lambda fresh_row: Approved(step.hash or fresh_row.hash or ""),
             repair_drift=step.repair_drift,
+            minutes=_OUT_OF_TIME_MINUTES if step.out_of_time else None,
             approved=step.hash,
         )
         self.rows.append(row)

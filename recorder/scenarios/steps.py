@@ -123,6 +123,8 @@ class ActionStep:
     """Allow as many concurrent requests as in a real job, and let previews share what they read."""
     wait: bool | None = None
     """The command line's ``--wait`` flag."""
+    out_of_time: bool = False
+    """Let a deploy reach its time limit at once, so that a wait ends after its first attempt."""
 
 
 FileStep = Edit | Write | Remove | Pack
@@ -267,7 +269,7 @@ def _parse_background_command(
 def _parse_action(action: Action, node: LocatedNode) -> ActionStep:
     keys = [action, "name", "stack", "may_fail", "environment", "user", "parallel", "meanwhile"]
     if action == "deploy":
-        keys += ["hash", "repair_drift", "wait"]
+        keys += ["hash", "repair_drift", "wait", "out_of_time"]
     elif action == "check":
         keys = [action, "name", "environment"]
     fields = node.mapping(keys)
@@ -294,6 +296,7 @@ def _parse_action(action: Action, node: LocatedNode) -> ActionStep:
         user=_parse_optional(fields, "user", r".+", "a user name is expected"),
         parallel=parse_flag(fields, "parallel"),
         wait=fields["wait"].boolean() if "wait" in fields else None,
+        out_of_time=parse_flag(fields, "out_of_time"),
     )
 
 

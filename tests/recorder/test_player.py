@@ -108,6 +108,13 @@ def test_deploy_approves_the_fresh_preview_or_the_given_hash(stage: Stage) -> No
     assert [row["outcome"] for row in (seen, moved, again)] == ["deployed", "moved", "deployed"]
 
 
+def test_a_deploy_out_of_time_has_less_time_than_one_pause_of_a_wait(stage: Stage) -> None:
+    stage.adapter.previews = {"app": [UPDATE]}
+    stage.play("deploy", stack="app", out_of_time=True)
+    _stack_id, minutes, _private = stage.opened[-1]
+    assert 0 < minutes * 60 < 0.25
+
+
 def test_a_deploy_may_repair_drift(stage: Stage) -> None:
     stage.adapter.previews = {"app": [UPDATE]}
     stage.adapter.drifts = {"app": DriftFound((DRIFT,))}

@@ -2,10 +2,12 @@
 
 import json
 from dataclasses import replace
+from unittest.mock import Mock
 
 import pytest
 
 from recorder import snapshots, store
+from recorder.inputs import InputsRunner
 from recorder.replay import replay
 from recorder.scenarios.model import Scenario
 from recorder.stack_snapshot import PrintedOutput, StackSnapshot, build_stack_snapshot
@@ -182,6 +184,17 @@ def test_show_inputs_adds_masked_inputs_to_the_snapshot(tmp_path):
     ]
     assert inputs.count("  kind: Secret") == 1
     assert {"    password: ***", "    token: ***", "    second: ***"} <= set(inputs)
+
+
+def test_show_inputs_has_the_private_copy_in_which_a_tool_runs(tmp_path):
+    file = tmp_path / "copy/base/a.yaml"
+    file.parent.mkdir(parents=True)
+    file.write_text("a: secret")
+    command = Command(("tool", "build", "."), tmp_path / "copy/overlay", originals={str(tmp_path / "copy"): "/repo"})
+
+    inputs = []
+    InputsRunner(Mock(), tmp_path, inputs, mask=lambda text: text.replace("secret", "***")).start(command)
+    assert inputs == [("tool build < copy/base/a.yaml", "a: ***")]
 
 
 @pytest.mark.slow
