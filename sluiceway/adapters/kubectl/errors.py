@@ -28,6 +28,7 @@ _ERROR_PREFIXES = (
     "panic: ",
     r'The (?:\S+ "|request is invalid|connection to the server )',
     'unable to (?:recognize|decode) "',
+    "unable to recognize no matches ",
     'Get "',
     "Apply failed with ",
     "Operation cannot be fulfilled ",
@@ -153,6 +154,8 @@ def _is_about_inventory(names: Mapping[str, str]) -> bool:
 
 
 def _next_step_for_inventory(usual_step: str, names: Mapping[str, str]) -> str:
+    if names.get("verb") == "delete":
+        return "Grant the permission: a destroy deletes the stack's inventory too."
     if "verb" in names:
         return (
             "Grant the permission: a stack with prune needs get, list, create and patch on "

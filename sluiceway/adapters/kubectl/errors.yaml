@@ -14,8 +14,9 @@ parts:
   denies: '(?:<server>|error: |The request is invalid: |<sentence>)?'
   # A webhook can put any text into the reason of its status, which appears in the parentheses.
   sentence: 'Error from server \((?s:.){1,9000}?\): (?:error when [a-z]+ <quoted>: )?(?=admission webhook ")'
+  # For an item of a List, kubectl names no file.
   unmapped:
-    - '(?:error: )?(?:unable to recognize <quoted>: |'
+    - '(?:error: )?(?:unable to recognize (?:<quoted>: )?|'
     - 'resource mapping not found for name: <quoted> namespace: <quoted> from <quoted>: )'
   unusable: 'error: '
   unanswered:
