@@ -4,6 +4,7 @@ example: kubernetes-basic
 repository: octo-org/shop
 values: true
 showInternals: true
+showInputs: true
 stacks:
   - {path: main.yaml, tool: kubectl, options: {namespace: shop}}
 steps:

@@ -4,6 +4,7 @@ description: >-
 example: kubernetes-basic
 repository: octo-org/shop
 showInternals: true
+showInputs: true
 stacks:
   - {path: calm.yaml, tool: kubectl, options: {namespace: shop, ignoreDifferences: [{kind: ConfigMap, name: ignored, paths: [data.left, data.unheld]}, {kind: Secret, name: stranded-ignored, paths: [data.c]}]}}
   - {path: contested.yaml, tool: kubectl, options: {namespace: shop, prune: true}}

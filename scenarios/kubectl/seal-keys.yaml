@@ -4,6 +4,7 @@ description: >-
 example: kubernetes-basic
 repository: octo-org/shop
 showInternals: true
+showInputs: true
 stacks:
   - {path: main.yaml, tool: kubectl, options: {namespace: shop}}
 steps:

@@ -4,6 +4,7 @@ description: >-
 example: kubernetes-basic
 repository: octo-org/shop
 showInternals: true
+showInputs: true
 values: true
 stacks:
   - path: plain

@@ -4,6 +4,8 @@ description: >-
 example: kubernetes-basic
 repository: octo-org/shop
 showInternals: true
+showInputs: true
+values: true
 stacks:
   - {path: whole.yaml, tool: kubectl, options: {namespace: shop}}
   - {path: overlay, tool: kubectl, options: {namespace: shop}, set: {TAG: {env: TAG}}}
