@@ -55,9 +55,10 @@ steps:
         bundled = ["derived-a-${local.size}", "derived-b-${local.size}"]
         bundle  = { bundled = local.bundled, in_a_local = "derived-o-${local.size}", plain_in_a_local = "plain-too" }
         common  = include.common.locals
-        public  = "plain-local"
+        word    = "plain-local"
+        public  = lower(local.word)
       }
-      inputs = merge(local.file, local.bundle, merge({ nested_merge = "derived-c-${local.size}" }),
+      inputs = merge(local.file, local.bundle, include.common.locals, merge({ nested_merge = "derived-c-${local.size}" }),
         merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge(merge({ deep_merge = "derived-s-${local.size}" }))))))))))))))))))), {
         direct       = "direct-${length(sops_decrypt_file("secrets.yaml"))}"
         chained      = "derived-d-${local.second}"
