@@ -74,6 +74,7 @@ steps:
       outputs:
         strings: ['${typedString}', '${bareString}', '${defaultString}', '${olderString}', '${undeclared}']
         numbers: ['${typedNumber}', '${olderNumber}']
+        noAsset: {hash: sealed like any other key}
   - write: typed/Pulumi.dev.yaml
     text: &salt |
       encryptionsalt: v1:gN2bQmUqe0Q=:v1:lyFXFZjaNey5fCta:6Z9u3/BWvMfIKJ7zYTcajPg1xZPYNQ==

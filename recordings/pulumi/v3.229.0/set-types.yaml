@@ -4,8 +4,8 @@ description: How each value of `set` is written to the private stack file, which
 repository: octo-org/shop
 cluster: none
 versions: {pulumi: v3.229.0}
-digest: sha256:700785d63d17cf8b33ce4089d759a9741b7cbb84c05727832c87c8ab8ef335fd
-scenario_digest: sha256:a3d33f9b7ed066d40715d54a2ec8e65b
+digest: sha256:e8d40aa81638ec1aea0b837b5421cc29b112082d7953e9e00f030f9bc6de1f0c
+scenario_digest: sha256:40554c7af0d3a647bd6586d72d17ae10
 steps:
 - preview: typed
   files:
@@ -178,6 +178,7 @@ steps:
       outputs:
         strings: ['${typedString}', '${bareString}', '${defaultString}', '${olderString}', '${undeclared}']
         numbers: ['${typedNumber}', '${olderNumber}']
+        noAsset: {hash: sealed like any other key}
     typed/Pulumi.dev.yaml: |
       encryptionsalt: v1:gN2bQmUqe0Q=:v1:lyFXFZjaNey5fCta:6Z9u3/BWvMfIKJ7zYTcajPg1xZPYNQ==
     typed/Pulumi.yaml: |
@@ -343,7 +344,7 @@ steps:
       {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"config already registered olderString\n\n","color":"never","severity":"debug"}}
       {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"create","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","type":"pulumi:pulumi:Stack","old":null,"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
       {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"create","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","type":"pulumi:pulumi:Stack","old":null,"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
-      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"create","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","type":"pulumi:pulumi:Stack","old":null,"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","id":"","parent":"","inputs":{},"outputs":{"numbers":[3,3],"strings":["1.10","1.10","1.10","1.10","\"é 😀\""]},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"create","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","type":"pulumi:pulumi:Stack","old":null,"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","id":"","parent":"","inputs":{},"outputs":{"noAsset":{"hash":"sealed like any other key"},"numbers":[3,3],"strings":["1.10","1.10","1.10","1.10","\"é 😀\""]},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
       {"sequence":0,"timestamp":0,"summaryEvent":{"maybeCorrupt":false,"durationSeconds":0,"resourceChanges":{"create":1},"PolicyPacks":{},"isPreview":true}}
       {"sequence":0,"timestamp":0,"cancelEvent":{}}
 
@@ -384,6 +385,9 @@ steps:
                       "inputDiff": {},
                       "outputDiff": {
                           "adds": {
+                              "noAsset": {
+                                  "hash": "sealed like any other key"
+                              },
                               "numbers": [
                                   3,
                                   3
@@ -404,6 +408,9 @@ steps:
                       "create"
                   ],
                   "state": {
+                      "noAsset": {
+                          "hash": "sealed like any other key"
+                      },
                       "numbers": [
                           3,
                           3

@@ -4,8 +4,8 @@ description: How each value of `set` is written to the private stack file, which
 repository: octo-org/shop
 cluster: none
 versions: {pulumi: v3.274.1}
-digest: sha256:c52051b252a06912a2faef7e18da018bc4a0fd2081dfa29d4dd061045304485e
-scenario_digest: sha256:a3d33f9b7ed066d40715d54a2ec8e65b
+digest: sha256:24b91b8263552ba57f2900860dfca8c5c91a58ab9f563091ed988a1afe90671d
+scenario_digest: sha256:40554c7af0d3a647bd6586d72d17ae10
 steps:
 - preview: typed
   files:
@@ -178,6 +178,7 @@ steps:
       outputs:
         strings: ['${typedString}', '${bareString}', '${defaultString}', '${olderString}', '${undeclared}']
         numbers: ['${typedNumber}', '${olderNumber}']
+        noAsset: {hash: sealed like any other key}
     typed/Pulumi.dev.yaml: |
       encryptionsalt: v1:gN2bQmUqe0Q=:v1:lyFXFZjaNey5fCta:6Z9u3/BWvMfIKJ7zYTcajPg1xZPYNQ==
     typed/Pulumi.yaml: |
@@ -343,7 +344,7 @@ steps:
       {"sequence":0,"timestamp":0,"diagnosticEvent":{"prefix":"debug: ","message":"config already registered olderString\n\n","color":"never","severity":"debug"}}
       {"sequence":0,"timestamp":0,"resourcePreEvent":{"metadata":{"op":"create","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","type":"pulumi:pulumi:Stack","old":null,"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
       {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"create","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","type":"pulumi:pulumi:Stack","old":null,"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","id":"","parent":"","inputs":{},"outputs":{},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
-      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"create","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","type":"pulumi:pulumi:Stack","old":null,"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","id":"","parent":"","inputs":{},"outputs":{"numbers":[3,3],"strings":["1.10","1.10","1.10","1.10","\"é 😀\""]},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
+      {"sequence":0,"timestamp":0,"resOutputsEvent":{"metadata":{"op":"create","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","type":"pulumi:pulumi:Stack","old":null,"new":{"type":"pulumi:pulumi:Stack","urn":"urn:pulumi:dev::typed::pulumi:pulumi:Stack::typed-dev","id":"","parent":"","inputs":{},"outputs":{"noAsset":{"hash":"sealed like any other key"},"numbers":[3,3],"strings":["1.10","1.10","1.10","1.10","\"é 😀\""]},"provider":""},"detailedDiff":null,"logical":true,"provider":""},"planning":true}}
       {"sequence":0,"timestamp":0,"summaryEvent":{"maybeCorrupt":false,"durationSeconds":0,"resourceChanges":{"create":1},"PolicyPacks":{},"isPreview":true,"result":"succeeded"}}
       {"sequence":0,"timestamp":0,"cancelEvent":{}}
 
@@ -384,6 +385,9 @@ steps:
                       "inputDiff": {},
                       "outputDiff": {
                           "adds": {
+                              "noAsset": {
+                                  "hash": "sealed like any other key"
+                              },
                               "numbers": [
                                   3,
                                   3
@@ -404,6 +408,9 @@ steps:
                       "create"
                   ],
                   "state": {
+                      "noAsset": {
+                          "hash": "sealed like any other key"
+                      },
                       "numbers": [
                           3,
                           3
