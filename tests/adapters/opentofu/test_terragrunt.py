@@ -172,6 +172,23 @@ def test_input_that_is_made_from_a_secret_is_secret(tmp_path, inputs, text, secr
     assert set(list_secret_inputs(UnitFiles(tmp_path / APP.path), {"token"}, variables)) == {*secrets, "merged"}
 
 
+@pytest.mark.parametrize(
+    ("part", "secrets"),
+    [
+        ("true ? { a = local.password } : {}", {"X"}),
+        ('{ for name in ["a"] : name => local.password }', {"X"}),
+        ("merge(" * 30 + "{ a = local.password }" + ")" * 30, {"X"}),
+        ('true ? { a = "plain" } : {}', set()),
+    ],
+    ids=["conditional", "for", "deep", "no secret"],
+)
+def test_input_that_cannot_be_traced_is_secret_if_it_may_be(tmp_path, part, secrets):
+    app = f'locals {{ password = sops_decrypt_file("password") }}\ninputs = merge({{ b = "plain" }}, {part})'
+    lay_units(tmp_path, app, "")
+    variables = {"TF_VAR_a": "X", "TF_VAR_b": "plain"}
+    assert set(list_secret_inputs(UnitFiles(tmp_path / APP.path), (), variables)) == secrets
+
+
 def test_init_proposes_a_glob_and_neither_the_parent_file_nor_the_module(tmp_path):
     unit = 'include { path = find_in_parent_folders() }\nterraform { source = "../../../modules//db" }'
     files = {"env/terragrunt.hcl": "", "env/prod/db/terragrunt.hcl": unit, "env/prod/load-test/terragrunt.hcl": unit}

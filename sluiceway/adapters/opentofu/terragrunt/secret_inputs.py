@@ -32,16 +32,24 @@ def list_secret_inputs(
 
     tracer = _Tracer(files, secret_outputs)
     entries: list[tuple[str, Expression]] = []
-    for file in files.all_files:
-        # The entries of a local may be inputs too, as in `inputs = merge(local.common, …)`.
-        for expression in (file.body.attributes.get("inputs", ()), *file.locals.values()):
-            entries += _list_entries(expression)
+    has_untraced_secret = False
+    for part in _list_merged_parts(files):
+        literal = _read_literal(part)
+        entries += literal.items()
+        # An object that is not a plain literal, as in `a ? {…} : {}`, may have any entries.
+        if not literal and "{" in part and tracer.is_secret(part):
+            has_untraced_secret = True
+
     for name, expression in entries:
         if text := variables.get(f"TF_VAR_{name}"):
             yield from tracer.find_secrets(expression, _parse(text), text)
 
     # These names may become inputs without an entry, as in `inputs = merge(local.secrets, …)`.
-    for name in {*tracer.secret_locals, *_list_encrypted_keys(files)}:
+    secret_names = {*tracer.secret_locals, *_list_encrypted_keys(files)}
+    if has_untraced_secret:
+        all_names = {variable.removeprefix("TF_VAR_") for variable in variables}
+        secret_names |= all_names - {name for name, _ in entries}
+    for name in secret_names:
         if text := variables.get(f"TF_VAR_{name}"):
             yield from (text, *list_scalars(_parse(text)))
 
@@ -58,7 +66,7 @@ class _Tracer:
         pending = []
         for file in files.all_files:
             for name, expression in file.locals.items():
-                if self._is_secret(expression):
+                if self.is_secret(expression):
                     pending.append(name)
                 for word, path in _list_references(expression):
                     if word in ("local", "locals"):
@@ -72,7 +80,7 @@ class _Tracer:
         self, expression: Expression, value: Any, text: str = "", depth: int = 0
     ) -> Iterator[str]:
         """Yield the secret parts of ``value``. ``text`` is the value before it was parsed."""
-        if not self._is_secret(expression):
+        if not self.is_secret(expression):
             return
 
         parts = _pair_parts(expression, value) if depth < _MAX_DEPTH else None
@@ -81,7 +89,7 @@ class _Tracer:
         for part_expression, part_value in parts or ():
             yield from self.find_secrets(part_expression, part_value, depth=depth + 1)
 
-    def _is_secret(self, expression: Expression) -> bool:
+    def is_secret(self, expression: Expression) -> bool:
         for word, path in _list_references(expression):
             if word == _DECRYPT:
                 return True
@@ -105,15 +113,20 @@ def _list_references(expression: Expression) -> Iterator[tuple[str, tuple[str, .
             yield token.text, attribute_path(steps, has_instances=False)
 
 
-def _list_entries(expression: Expression) -> Iterator[tuple[str, Expression]]:
-    """Yield the entries of an object literal, or of the literals that ``merge`` is given."""
-    pending = [(expression, 0)]
+def _list_merged_parts(files: UnitFiles) -> Iterator[Expression]:
+    """Yield what may make up the inputs, with each call of ``merge`` split into its arguments."""
+    pending = []
+    for file in files.all_files:
+        # The entries of a local may be inputs too, as in `inputs = merge(local.common, …)`.
+        expressions = (file.body.attributes.get("inputs", ()), *file.locals.values())
+        pending += [(expression, 0) for expression in expressions]
+
     while pending:
         part, depth = pending.pop()
         if part[:2] == ("merge", "(") and depth < _MAX_DEPTH:
             pending += [(argument, depth + 1) for argument in next(find_calls(part, "merge"), [])]
         else:
-            yield from _read_literal(part).items()
+            yield part
 
 
 def _pair_parts(expression: Expression, value: Any) -> list[tuple[Expression, Any]] | None:
@@ -128,7 +141,8 @@ def _pair_parts(expression: Expression, value: Any) -> list[tuple[Expression, An
 
 
 def _read_literal(expression: Expression) -> dict[str, Expression]:
-    return Evaluator({}).read_object(expression) if expression[:1] == ("{",) else {}
+    is_literal = expression[:1] == ("{",) and expression[1:2] != ("for",)
+    return Evaluator({}).read_object(expression) if is_literal else {}
 
 
 def _list_encrypted_keys(files: UnitFiles) -> Iterator[str]:
