@@ -55,7 +55,7 @@ class InputsRunner:
         # A tool that reads "." in a private copy of the repo may read any file of that copy.
         if "." in command.argv:
             for copy in map(Path, command.originals):
-                if copy.is_relative_to(self.private):
+                if copy.is_relative_to(self.private) and command.cwd.is_relative_to(copy):
                     yield from (file for file in sorted(copy.rglob("*")) if file.is_file())
 
     def _find_built_copies(self, command: Command) -> Iterator[Path]:

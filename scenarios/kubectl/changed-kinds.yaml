@@ -3,6 +3,7 @@ description: >-
   checked in the preview is checked between the stages of the deploy.
 example: kubernetes-basic
 repository: octo-org/shop
+showInputs: true
 steps:
   - write: deployed.yaml
     text: |

@@ -3,6 +3,7 @@ description: >-
   In the last step, the server refuses each patch that would complete a takeover.
 example: kubernetes-basic
 repository: octo-org/shop
+showInputs: true
 stacks:
   - {path: job.yaml, tool: kubectl, options: {replace: [Job], prune: true}}
   - {path: takeover.yaml, tool: kubectl, options: {namespace: shop}}
