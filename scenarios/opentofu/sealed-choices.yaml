@@ -8,10 +8,13 @@ showInternals: true
 keep: ['<plan>!tfstate', '<plan-refreshed>!tfstate']
 stacks:
   - {path: cases/*, tool: <tool>, options: {localState: true}, autoDeploy: [{op: update}]}
+  # The files of a stack that contains another still count for that one.
+  - {path: cases, tool: <tool>, options: {localState: true}}
 steps:
   - remove: shop
+  - {write: cases/main.tf, text: '# empty'}
 
-  # The resources with an alias that change are part of the target. Their choice reads data and, in JSON, a variable.
+  # The choice of a provider reads data and, in JSON, a variable.
   - write: cases/aliases/main.tf
     text: |
       variable "next" { default = "0" }
@@ -50,7 +53,7 @@ steps:
     text: |
       {"version": 4, "serial": 1, "lineage": "network", "resources": [], "outputs": {
         "region": {"value": "south", "type": "string"}, "count": {"value": 1, "type": "number"},
-        "key": {"value": "a", "type": "string"}, "file": {"value": "../../files/named-by-data.txt", "type": "string"},
+        "key": {"value": "a", "type": "string"},
         "first": {"value": "left out", "type": "string"}, "second": {"value": "left out", "type": "string"},
         "third": {"value": "left out", "type": "string"}}}
 
@@ -92,12 +95,14 @@ steps:
       variable "parent" { default = ".." }
       variable "command" { default = "cd ../../scripts" }
       data "terraform_remote_state" "network" {
-        backend = "local"
-        config  = { path = "../../network.json" }
+        backend  = "local"
+        config   = { path = "../../network.json" }
+        defaults = { file = lower("../../FILES/NAMED-BY-DATA.TXT"), flag = true }
       }
       resource "terraform_data" "source" { input = var.next }
       resource "terraform_data" "replaced" { triggers_replace = terraform_data.source.output }
       resource "terraform_data" "reader" { input = length(data.terraform_remote_state.network.outputs.file) }
+      resource "terraform_data" "below_a_scalar" { input = try(data.terraform_remote_state.network.outputs.flag.absent, "") }
       module "counted" {
         source = "./outer"
         count  = data.terraform_remote_state.network.outputs.count
@@ -246,9 +251,24 @@ steps:
         lifecycle { destroy = true }
         provisioner "local-exec" {
           when    = destroy
-          command = "sh ../../scripts/run.sh"
+          command = "sh ../../scripts/run.sh ${fileexists(lower("A"))}"
         }
       }
   - {edit: cases/provider-renamed/main.tf, old: 'provider = terraform }', new: 'provider = terraform.other }'}
   - {edit: cases/provider-of-data-switched/main.tf, old: "provider = terraform\n", new: "provider = terraform.other\n"}
+
+  # Without a state there is no key, and the hash covers only the aliases of the resources that change.
+  - write: cases/aliases-without-key/main.tf
+    text: |
+      provider "terraform" { alias = "other" }
+      resource "terraform_data" "last" { provider = terraform.other }
+      resource "terraform_data" "plain" {}
+      resource "terraform_data" "none" {
+        count    = 0
+        provider = terraform.other
+      }
+      module "first" {
+        source    = "../../modules/db"
+        providers = { terraform = terraform.other }
+      }
   - {preview: recorded, environment: {TF_VAR_next: '1'}}
