@@ -2,6 +2,7 @@ description: >-
   Releases are destroyed. Each is named after what its row has to show, or after the reason for which it is refused.
 example: helm-cases
 repository: octo-org/shop
+showInputs: true
 values: true
 showInternals: true
 namespaces: [shop, other]
