@@ -217,8 +217,11 @@ def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:
 def test_no_canary_and_nothing_volatile_is_in_a_snapshot(tool: str) -> None:
     texts = {path: path.read_text("utf-8") for path in HOME.glob(f"scenarios/{tool}/snapshots/*/*")}
     assert texts
-    # Inputs hold two constants: the version of an inventory that is not there yet, and the time that a manifest states.
-    constants = re.compile(r"""resourceVersion: \\"1\\"|eventTime: '2020-01-01T00:00:00""")
+    # These are constants: the version of an inventory that is not there yet, and text that scenarios state.
+    constants = re.compile(
+        r"""resourceVersion: \\"1\\"|2020-01-0[12]T00:00:00|2026-12-26T15:55:38Z|"""
+        r"-----BEGIN AGE ENCRYPTED FILE-----|Bearer token-based requests, or Bearer credentials"
+    )
     assert volatile_lines(constants.sub("", text) for text in texts.values()) == set()
     for path, text in texts.items():
         assert not CANARY.search(text), path
