@@ -29,6 +29,7 @@ def test_the_list_is_not_empty() -> None:
     assert {"sluiceway.adapters.base", "sluiceway.model.changes", "sluiceway.processes"} <= set(PUBLIC)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", PUBLIC)
 def test_a_public_module_lists_all_that_it_defines_and_nothing_that_is_not_there(name: str) -> None:
     listed = import_module(name).__all__

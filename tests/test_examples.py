@@ -42,6 +42,7 @@ def parsed(words: list[str]) -> dict[str, Any]:
     return params
 
 
+@pytest.mark.slow
 def test_every_command_is_one_that_the_command_line_takes() -> None:
     commands = typed()
     assert [words[0] for words in commands] == ["check", "preview", "deploy"] * 2

@@ -40,6 +40,7 @@ def older_argvs(command):
     return [form.argv for form in older_forms(command, invocation(command))]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [

@@ -116,6 +116,7 @@ def examples(name: str) -> Iterator[str]:
     yield from (line.strip() for line in lines.splitlines() if heading)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [info.name for info in app.registered_commands])
 def test_every_command_has_valid_examples(name: str) -> None:
     shown = list(examples(name))
@@ -174,6 +175,7 @@ def test_lock_file_has_every_development_dependency_with_hashes() -> None:
     assert len(locked) == len(re.findall(r"^\w", LOCK, re.MULTILINE))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", WORKFLOWS, ids=relative_name)
 def test_workflow_has_only_read_permission(path: Path) -> None:
     workflow = yaml.safe_load(path.read_text(encoding="utf-8"))

@@ -34,6 +34,7 @@ def test_stack_name_may_be_spelled_as_a_shell_completes_it(program: Program, typ
     assert (row["stack"], row["outcome"]) == ("web", "deployed")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("typed", ["/web", "../web", "web/..", ""])
 def test_other_paths_are_not_stack_names(program: Program, typed: str) -> None:
     assert program("deploy", typed, "--hash", HASH).code == 2
@@ -181,6 +182,7 @@ def test_failed_stack_blocks_its_dependents(program: Program) -> None:
     assert "deploy app" not in program.adapter.calls
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("deploys", "code"), [({}, 2), ({"web": CONFLICT}, 1)])
 def test_one_of_several_stacks_lacks_a_hash(program: Program, deploys: dict[str, object], code: int) -> None:
     program.adapter.previews = {"web": (UPDATE,), "db": (UPDATE,)}

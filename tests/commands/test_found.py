@@ -80,6 +80,7 @@ def test_exit_code_fails_if_no_stack_was_previewed(program, pulumi):
     assert program("preview", "--exit-code").code == 2
 
 
+@pytest.mark.slow
 def test_suggested_command_handles_ids_that_look_like_options(program, pulumi):
     write_files(program.root, pulumi_project("-a b", "dev", "-x"))
     pulumi.previews = {item: [Change("urn", "Item", "a", "create")] for item in ("-a b:dev", "-a b:-x")}

@@ -16,6 +16,7 @@ def test_unreadable_event_is_rejected(tmp_path: Path, text: str) -> None:
         WorkflowRun.from_arguments(Arguments(environ={"GITHUB_EVENT_PATH": str(path)}))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["GITHUB_RUN_ID", "GITHUB_RUN_ATTEMPT"])
 @pytest.mark.parametrize("value", ["1" * 5000, "1" * 19, "-1", "1\n", "\u0661", "x"])
 def test_non_numeric_run_is_rejected(name: str, value: str) -> None:

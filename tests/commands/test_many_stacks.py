@@ -77,6 +77,7 @@ def test_usage_errors_run_nothing(system: Program, arguments: str, message: str)
     assert (ended.code, message in ended.err, system.adapter.calls) == (2, True, []), ended.err
 
 
+@pytest.mark.slow
 def test_waiting_fails_nothing_and_counts_as_a_difference(system: Program) -> None:
     assert (system("preview").code, system("preview", "--exit-code").code) == (0, 3)
 

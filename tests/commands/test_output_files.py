@@ -126,6 +126,7 @@ def test_two_reports_for_one_file(program: Program) -> None:
     assert ended.err == "sluiceway: --output: two reports for a: name another file\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("previews", "arguments", "code"),
     [({}, (), 1), ({"web": (UPDATE,)}, ("--exit-code",), 1), ({"web": CONFLICT}, (), 1)],

@@ -225,6 +225,7 @@ def test_action_inputs_are_not_passed_to_tools(program: Program, monkeypatch: py
     assert "web | token: , own: kept\n" in program("preview").err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "environ", "expected"), [(["--repository=a/b"], "c/d", "a/b"), ([], "c/d", "c/d"), ([], "", "")]
 )

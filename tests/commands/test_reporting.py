@@ -36,6 +36,7 @@ def test_drift_and_deploy_write_a_summary(program: Program, summary: Path, comma
     assert summary.read_text().startswith(f"## sluiceway {command[0]}\n")
 
 
+@pytest.mark.slow
 def test_no_summary_outside_of_github_or_if_disabled(
     program: Program, summary: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -63,6 +64,7 @@ def test_unwritable_summary_is_logged_and_does_not_fail(program: Program, summar
     assert "sluiceway: the summary of this step can't be written: Is a directory\n" in ended.err
 
 
+@pytest.mark.slow
 def test_deletes_are_listed_in_one_notice(program: Program) -> None:
     program.adapter.previews = {"web": (UPDATE, DELETE), "db": (DELETE,)}
     notice = "::notice::A deploy would delete or replace objects: db (1 delete), web (1 delete)\n"

@@ -168,6 +168,7 @@ def test_default_options_are_omitted(config: Callable[[str], Config]) -> None:
     assert entry.stack.options == {"release": "a", "namespace": "b", "chart": "./"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("keys", "stack_id"),
     [

@@ -76,6 +76,7 @@ def test_a_click_on_an_old_page_ticks_no_other_box(world: World, boss: Person, f
     assert_a_tick_deploys_after_a_scan(world, boss)
 
 
+@pytest.mark.slow
 def test_two_clicks_count_after_somebody_ticked_by_mistake(world: World, boss: Person, ada: Person) -> None:
     ada.tick(1, WEB)
     ada.untick(1, WEB)

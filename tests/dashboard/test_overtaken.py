@@ -60,6 +60,7 @@ def test_stack_added_by_a_later_commit_keeps_its_row_and_tick(world: World, ada:
     assert [deploy.stack for deploy in world.cluster.deploys] == ["fresh"]
 
 
+@pytest.mark.slow
 def test_stack_removed_by_a_later_commit_is_not_restored(world: World) -> None:
     world.first_scan()
 
@@ -72,6 +73,7 @@ def test_stack_removed_by_a_later_commit_is_not_restored(world: World) -> None:
     assert world.states == {"db": "in-sync", "web": "in-sync"}
 
 
+@pytest.mark.slow
 def test_the_tick_of_a_stack_that_came_since_is_left_to_its_own_run(world: World, ada: Person) -> None:
     world.first_scan()
     old = began(world, "schedule")

@@ -26,6 +26,7 @@ def refused(world: World, stack: str = "web") -> str:
     return world.row(stack).text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("role", ["read", "triage"])
 def test_user_without_write_access_deploys_nothing(world: World, server: GitHubServer, role: str) -> None:
     server.person("tom", role).tick(1, "**`web`**")
@@ -72,6 +73,7 @@ def test_a_version_that_was_removed_from_the_history_is_nobodys_tick(world: Worl
     assert "removed from its history" in refused(world)
 
 
+@pytest.mark.slow
 def test_unanswered_permission_request_deploys_nothing_and_keeps_the_tick(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     world.server.faults.plan(Fault.SERVER_ERROR, "repos/get-collaborator-permission-level", times=100)
@@ -152,6 +154,7 @@ def test_former_dashboard_issue_says_that_it_is_obsolete(world: World, ada: Pers
     assert f"The issue #{other.number} is not the dashboard: " in outcome.log
 
 
+@pytest.mark.slow
 def test_a_tick_that_had_its_record_gets_no_other_one(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     body = world.dashboard.body
@@ -215,6 +218,7 @@ def test_of_two_jobs_of_one_attempt_one_deploys_and_its_result_stays(world: Worl
     assert (outcome.code, len(world.cluster.deploys), world.records("web")) == (1, 1, ["success"])
 
 
+@pytest.mark.slow
 def test_a_claim_that_got_no_answer_is_not_taken_for_that_of_another_job(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with world.workflow("issues"):

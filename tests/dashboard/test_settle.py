@@ -41,6 +41,7 @@ def test_a_run_that_is_still_going_keeps_its_record(world: World) -> None:
         assert (world.records("web"), world.states["web"]) == (["queued"], "deploying")
 
 
+@pytest.mark.slow
 def test_a_deploy_whose_result_could_not_be_recorded_is_red_and_settled(world: World) -> None:
     world.cluster.after_deploy = lambda _stack: world.server.faults.plan(
         Fault.SERVER_ERROR, "repos/create-deployment-status", times=20

@@ -127,6 +127,7 @@ def test_a_tick_puts_a_stack_in_order_each_time(world: World, ada: Person, web: 
         assert (KEPT in body) == ("3 stacks in sync, 1 with notes" in body) == (section == "true")
 
 
+@pytest.mark.slow
 def test_such_a_tick_deploys_no_change(world: World, ada: Person, web: Web) -> None:
     web.value, web.upkeep = None, True
     ticked(world, ada)
@@ -134,6 +135,7 @@ def test_such_a_tick_deploys_no_change(world: World, ada: Person, web: Web) -> N
     assert (world.after_edit().code, world.cluster.deploys, world.row("web").state) == (1, [], "pending")
 
 
+@pytest.mark.slow
 def test_upkeep_does_not_block_dependents(world: World, ada: Person, web: Web) -> None:
     web.value, web.upkeep, world.cluster.stacks["db"].code = None, True, 1
     world.declare(db="dependsOn: [web]")

@@ -186,6 +186,7 @@ MANY = {
 ONE = {name: jobs if jobs == ["check"] else ["dashboard"] for name, jobs in MANY.items()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("flow", "expected"), [("dashboard", ONE), ("dashboard-many", MANY)])
 def test_each_event_starts_its_jobs(flow: str, expected: dict[str, list[str]]) -> None:
     found = {name: ran(WorkflowRun(FLOWS[flow], context).run(well)) for name, context in events().items()}

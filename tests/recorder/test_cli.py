@@ -25,6 +25,7 @@ def test_the_entry_loads_nothing_heavy() -> None:
     assert not heavy & set(result.stdout.split())
 
 
+@pytest.mark.slow
 def test_help_names_the_commands() -> None:
     result = run("--help")
 

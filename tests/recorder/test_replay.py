@@ -96,6 +96,7 @@ def test_a_command_that_is_left_over_fails_the_test(repo: Repo) -> None:
         replay(load(repo), with_commands(repo, lambda commands: [*commands, more]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new"), [("name: after", "name: later"), ("preview:", "drift:"), ("octo-org/small", "octo-org/other")]
 )

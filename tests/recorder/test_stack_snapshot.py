@@ -170,6 +170,7 @@ def test_an_exception_names_step_and_stack(pytester, monkeypatch):
     printed.fnmatch_lines(["*ZeroDivisionError*", "*in stack app", "*in step preview of *prune.yaml"])
 
 
+@pytest.mark.slow
 def test_show_inputs_adds_masked_inputs_to_the_snapshot(tmp_path):
     assert "inputs" not in first_stack("changed-secret").data
 

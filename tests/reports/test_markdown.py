@@ -114,6 +114,7 @@ def test_names_never_become_markup(input_rows: list[Row]) -> None:
     assert all(char.isprintable() or char in "\n\u200b" for char in text)
 
 
+@pytest.mark.slow
 @for_each(HOSTILE)
 def test_hostile_names_in_each_place(name: str) -> None:
     row = Row(name, name, "preview-failed", reason=Reason("timed-out", name, name), notes=(name,))

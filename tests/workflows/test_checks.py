@@ -68,6 +68,7 @@ def test_the_placeholder_is_one_problem_that_names_each_line(name: str) -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["dashboard", "dashboard-many"])
 def test_shipped_jobs_have_exactly_the_required_permissions(name: str) -> None:
     for job, job_data in read_workflow(ROOT / "examples" / name / WORKFLOW)["jobs"].items():
@@ -239,6 +240,7 @@ def test_empty_unset_and_blanket_permissions(tmp_path: Path, permissions: str, e
     assert run_check(tmp_path, small_workflow(job=permissions)) == [expected]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", [name for name, permissions in REQUIRED_PERMISSIONS.items() if permissions])
 def test_each_command_needs_its_own_permissions(tmp_path: Path, command: str) -> None:
     step = f"{{uses: acme/sluiceway@v1, with: {{command: {command} --x, token: '${{{{ github.token }}}}'}}}}"

@@ -31,6 +31,7 @@ def left(root: Path, states: str, last: tuple[Tree, ...] = (OLD,), back: tuple[T
     return PreviewScene(root, release=release, history=printed(history(*revisions)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("states", "command"),
     [

@@ -94,6 +94,7 @@ def test_environments_are_stacks_but_their_parts_are_not(tmp_path: Path) -> None
     assert stacks["overlays/dev"].options == {"prune": True, "forceConflicts": True}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sample", ["test", "docs", "examples", "hack", "config/samples", "src/smoke-tests", "e2e"])
 def test_samples_are_proposed_only_if_there_is_nothing_else(tmp_path: Path, sample: str) -> None:
     assert list(found(tmp_path, {f"{sample}/one/a.yaml": app()})[0]) == [f"{sample}/one"]

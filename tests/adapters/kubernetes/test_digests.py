@@ -2,6 +2,8 @@ import json
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes import goyaml
 from sluiceway.adapters.kubernetes.digests import (
@@ -75,6 +77,7 @@ def test_digests_are_equal_only_for_equal_trees(first: Any, second: Any) -> None
     assert (digest(first) == digest(second)) is is_equal
 
 
+@pytest.mark.slow
 def test_secret_digest_depends_on_its_salt() -> None:
     password = {"kind": "Secret", "data": {"p": "aHVudGVyMg=="}}
     assert digest(password, is_secret=True) != digest(password)

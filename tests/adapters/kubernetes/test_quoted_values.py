@@ -69,6 +69,7 @@ def test_brackets_without_values_stay(message: str) -> None:
     assert logged(message) == message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "value",
     [
@@ -101,6 +102,7 @@ def test_gaps_and_known_secrets_are_both_masked(known: str) -> None:
     assert "CANARY" not in logged(f'a: Invalid value: "CANARY": {known}', known)
 
 
+@pytest.mark.slow
 @seeds
 def test_exactly_the_refused_value_is_cut(seed: int) -> None:
     rng = seeded_random(seed)

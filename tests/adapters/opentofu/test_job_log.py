@@ -147,6 +147,7 @@ def test_error_without_a_location_may_quote_an_ephemeral_resource(tool):
     assert "QUOTED" in tool.logged(code, file="", summary="Error acquiring the state lock")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("password", "in_plan", "in_apply"),
     [

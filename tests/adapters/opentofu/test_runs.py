@@ -95,6 +95,7 @@ def test_a_deploy_applies_the_private_plan_in_its_workspace_and_leaves_no_file(t
     assert (tofu.modes, Path(tofu.calls[-1].argv[-1]).exists()) == ([0o600], False)
 
 
+@pytest.mark.slow
 def test_hash_depends_on_the_value_and_the_lineage(tofu):
     first = tofu.preview().hash
     assert tofu.preview().hash == first
@@ -164,6 +165,7 @@ def test_a_plan_that_is_not_understood_fails_and_is_removed(tofu, changed, kind)
     assert not Path(tofu.calls[-1].argv[-1]).exists()
 
 
+@pytest.mark.slow
 def test_each_workspace_has_its_own_init_and_only_a_deploy_takes_the_lock(tofu):
     stacks = [NET, replace(NET, id="b", options={**NET.options, "workspace": "b"})]
     job = tofu.job(*stacks)

@@ -116,6 +116,7 @@ def test_a_secret_output_that_really_is_null_can_be_read(pulumi):
     assert adapter.read_outputs(make_workplace(pulumi)).values == {"key": Output(None, is_secret=True)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("resource_type", "runs_code", "has_unlisted_contents"),
     [

@@ -96,6 +96,7 @@ def test_names_are_followed_through_files_outside_the_project(tmp_path):
     assert "data/role.txt" in names(tmp_path, collect(tmp_path, "nodejs", tracked, ["data/role.txt"]).files)
 
 
+@pytest.mark.slow
 def test_config_values_inputs_local_plugins_and_linked_directories_are_covered(tmp_path):
     (tmp_path / "app").mkdir()
     (tmp_path / "app/linked").symlink_to("../elsewhere")

@@ -78,6 +78,7 @@ def test_a_config_or_a_state_that_cant_be_read_fails_the_preview(pulumi, command
     assert pulumi.row(DB).reason.kind == "unreadable-output"
 
 
+@pytest.mark.slow
 def test_repair_shows_changes_beyond_reverting_drift(pulumi):
     waiting, read = state("old", delete=True), state("read", external=True)
     pulumi.answers["refresh"] = printed(step("delete", state()), APP, step("delete", waiting), step("delete", read))

@@ -182,6 +182,7 @@ def test_the_biggest_row_is_shortened_and_no_other() -> None:
     assert body(parse_body(built)) == built
 
 
+@pytest.mark.slow
 def test_rows_of_70_000_characters_of_deletes() -> None:
     gone = [Change(f"{'n' * 1_200}{index}", "T", "n", "delete") for index in range(60)]
     rows = [draw_row(pending(stack, HASH, *gone), SETTINGS) for stack in "abc"]
@@ -235,6 +236,7 @@ def test_300_pending_stacks_fit_that_all_drifted_too() -> None:
     assert (sum(words.values()), set(words)) == (300, {"2 drifted", "2 objects changed outside the code"})
 
 
+@pytest.mark.slow
 def test_board_that_does_not_fit_when_shortened_has_no_body() -> None:
     rows = [draw_row(pending(f"{index:02000}"), SETTINGS) for index in range(30)]
     found = build_body(board(*rows), SETTINGS)

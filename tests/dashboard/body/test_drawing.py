@@ -355,6 +355,7 @@ def test_failed_deploy_is_shown_without_a_reason() -> None:
     assert "  - **The last deploy failed**, 2026-11-30 13:30 CET.\n" in nowhere.texts[-2]
 
 
+@pytest.mark.slow
 @for_each(["x" * 5_000, "😀 " * 2_500])
 def test_no_sentence_pushes_the_deletes_of_a_row_out(long: str) -> None:
     broken = Row("web", "kubectl", "pending", HASH, changes=(DELETE,), drift_reason=replace(BROKEN, what=long))

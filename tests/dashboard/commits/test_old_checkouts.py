@@ -100,6 +100,7 @@ def test_deploy_of_older_commit_does_not_redraw_row_of_later_one(world: World, a
     assert (world.row("web").state, world.row("web").hash) == ("pending", world.cluster.hash("web"))
 
 
+@pytest.mark.slow
 def test_a_deploy_of_an_older_commit_that_later_ones_do_not_touch_is_in_sync(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     with at(world, began(world, "issues")):

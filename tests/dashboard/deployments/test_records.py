@@ -64,6 +64,7 @@ def test_late_claim_does_not_hide_the_result(world: World, ada: Person) -> None:
     assert (world.records("web"), world.states["web"]) == (["success"], "in-sync")
 
 
+@pytest.mark.slow
 def test_a_record_that_waits_is_found_when_its_stack_gets_another_environment(world: World, waiting: int) -> None:
     world.declare(web="dependsOn: [db], environment: other")
     run = world.server.state.start_run("schedule")

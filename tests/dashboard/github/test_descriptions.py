@@ -90,6 +90,7 @@ def test_extracts_contain_names_and_types_but_no_prose() -> None:
     assert print_schema(build_schema(schema)).split() == print_schema(graphql()).split()
 
 
+@pytest.mark.slow
 def test_the_extracts_are_as_the_script_writes_them() -> None:
     text = (FOLDER / "rest.json").read_text(encoding="utf-8")
     schema = (FOLDER / "schema.graphql").read_text(encoding="utf-8")
@@ -99,6 +100,7 @@ def test_the_extracts_are_as_the_script_writes_them() -> None:
     assert pruned(graphql(), [parse(query) for query in extract.QUERIES]) == schema
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sent", "problem"),
     [
@@ -131,6 +133,7 @@ LABEL = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("status", "answer", "closed", "problem"),
     [

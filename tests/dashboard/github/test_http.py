@@ -194,6 +194,7 @@ def test_no_item_is_missed_whatever_page_was_full(server, github, monkeypatch, k
     assert len(github.list_open_issues("github-actions[bot]")) == known + 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", Fault, ids=lambda fault: fault.name)
 def test_conditional_request_is_retried_after_any_fault(server: GitHubServer, github: GitHub, fault: Fault) -> None:
     server.state.open_issue(server.state.bot, "Deploys", "old")

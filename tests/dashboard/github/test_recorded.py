@@ -78,6 +78,7 @@ def test_an_issue_lives(github: GitHub) -> None:
     assert [one.number for one in ended] == [issue.number]
 
 
+@pytest.mark.slow
 def test_a_record_lives(github: GitHub) -> None:
     repository = github.get_repository()
     sha = github.resolve_ref(repository.default_branch)

@@ -132,6 +132,7 @@ def test_a_read_goes_on_until_there_is_an_answer(server: GitHubServer, github: G
         assert read(github), operation
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", [Fault.SERVER_ERROR, Fault.DROPPED, Fault.NONSENSE], ids=lambda fault: fault.name)
 @pytest.mark.parametrize("operation", READS)
 def test_read_gives_up_in_time_with_a_message(

@@ -79,6 +79,7 @@ def test_a_row_that_is_older_than_50_edits_can_be_ticked(world: World, ada: Pers
     assert [deploy.stack for deploy in world.cluster.deploys] == ["web"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("note", ["<!-- sluiceway:note -->", '<!-- sluiceway:note x="1" -->'])
 def test_forged_note_does_not_stay_below_ours(world: World, ada: Person, bob: Person, note: str) -> None:
     first = world.row("web").text().split("\n")[0]
@@ -211,6 +212,7 @@ def test_an_edit_history_that_lags_is_waited_for(world: World, ada: Person) -> N
     assert [deploy.stack for deploy in world.cluster.deploys] == ["web"]
 
 
+@pytest.mark.slow
 def test_while_it_lags_no_older_edit_with_the_same_text_is_taken_for_ours(world: World, ada: Person) -> None:
     world.first_scan()
     world.push("web")

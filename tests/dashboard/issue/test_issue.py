@@ -31,6 +31,7 @@ def test_version_written_by_a_user_counts_as_damage(world: World, ada: Person, v
     assert (world.row("web").ticked, "Review it, then tick it again" in world.row("web").text()) == (False, True)
 
 
+@pytest.mark.slow
 def test_tick_deploys_after_damaged_first_line_is_redrawn(world: World, ada: Person) -> None:
     ada.tick(1, "**`web`**")
     ada.edit(1, rooted(world, ' v="2"'))

@@ -25,6 +25,7 @@ def commands(text):
     return [step["with"] for step in steps if "sluiceway@" in step.get("uses", "")]
 
 
+@pytest.mark.slow
 def test_the_preview_gets_only_the_tools_that_have_an_account_for_it(tmp_path):
     text = commented_in("helm", "kubectl", "opentofu", "pulumi", root="deploy")
     preview, comment = commands(text)

@@ -64,6 +64,7 @@ def test_chart_with_all_subcharts_needs_no_build(tmp_path: Path, listed: str, lo
     assert needs(tmp_path, listed, lock, held) == ("", "")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("listed", "lock", "stale", "missing"),
     [

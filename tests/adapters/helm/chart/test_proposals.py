@@ -33,6 +33,7 @@ def test_only_standalone_charts_are_proposed(tmp_path: Path) -> None:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "form", ["values-{}.yaml", "values.{}.yml", "{}-values.yaml", "values/{}.yaml", "envs/{}/values.yaml"]
 )

@@ -150,6 +150,7 @@ def test_release_changed_since_the_preview_is_reported_as_moved(tmp_path: Path, 
     assert (result.moved, upgrade.flags) == (True, None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "note", "verbs"),
     [
@@ -181,6 +182,7 @@ def test_failed_upgrade_reports_claims_of_a_stateful_set(tmp_path: Path) -> None
     assert result.done == ("applied PersistentVolumeClaim/shop/data-db-1",)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("upgrade", "note"),
     [

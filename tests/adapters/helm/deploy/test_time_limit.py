@@ -12,6 +12,7 @@ from tests.adapters.helm.deploy.test_upgrade import at, plan
 from tests.adapters.helm.scripted_runner import OPTIONS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("option", "limit", "undo", "seconds"),
     [

@@ -338,6 +338,7 @@ def test_interrupted_upgrade_warns_that_rollback_may_be_incomplete(tmp_path: Pat
     assert "may have its new state, or be gone" in note
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "outcome",
     [

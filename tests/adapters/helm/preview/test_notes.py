@@ -13,6 +13,7 @@ from tests.adapters.helm.scripted_runner import helm_stack, printed
 IMAGE = '{ ? "image": { ? "tag": ,  },  }'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("given", "file", "is_helm_3", "lost"),
     [

@@ -75,6 +75,7 @@ def test_defaults_are_probed_only_for_kinds_with_defaults_and_never_for_secrets(
     assert bool(recorded(case).defaultable_paths) is (case["before"]["kind"] in {"Service", "Deployment"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 def test_last_applied_paths_are_among_the_released_paths(case: dict[str, Any]) -> None:
     found = recorded(case)
@@ -124,6 +125,7 @@ def test_last_applied_annotation_stays_for_the_default_field_manager(manager: st
     assert (LAST_APPLIED in left["metadata"].get("annotations", {})) is stays
 
 
+@pytest.mark.slow
 def test_long_keyed_list_is_not_compared_pairwise() -> None:
     env = [{"name": f"N{number}", "value": "1"} for number in range(300)]
     held: dict[str, Any] = {f'k:{{"name":"{one["name"]}"}}': {".": {}, "f:name": {}, "f:value": {}} for one in env}

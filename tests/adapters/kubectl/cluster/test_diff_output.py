@@ -79,6 +79,7 @@ def test_strings_that_look_like_diff_lines_are_preserved() -> None:
         assert all(is_same_tree(whole, tree) for whole, tree in zip(found.full_trees(), trees, strict=True)), trees
 
 
+@pytest.mark.slow
 @for_each(["--- a", "+++ b", "diff a b", "@@ -1 +1 @@", "-- a", "++ b", "\\ No newline at end of file", ""])
 def test_diff_like_line_can_be_added_removed_or_unchanged(line: str) -> None:
     without, with_line = config_map("|\n    x\n"), config_map(f"|\n    x\n    {line}\n")
@@ -125,6 +126,7 @@ def test_two_objects_in_one_file_are_refused() -> None:
     assert refusal(diffed([(config_map(), other)])).expected == "the same object on both sides"
 
 
+@pytest.mark.slow
 @for_each(["- a\n", "text\n", "a: 1\n", "kind: A\nmetadata: {name: a}\n", "apiVersion: v1\nkind: A\nmetadata: []\n"])
 def test_a_side_that_names_no_object_is_refused(side: str) -> None:
     assert "apiVersion, kind and name" in refusal(diffed([(config_map(), side)])).expected

@@ -90,6 +90,7 @@ def of(objects: int, runner: Diffs, private: Path, requests: int = 32, **options
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("objects", "requests", "options", "files"),
     [

@@ -129,6 +129,7 @@ def test_a_comment_ends_at_each_line_break_of_yaml(end: str) -> None:
     assert names(("# c\n" + config_map("a")).replace("\n", end)) == ["a"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("end", ["\x85", "\u2028", "\u2029"])
 @pytest.mark.parametrize("before", ["# c$---$", "# c$---\n", "--- # c$", "---$# c$", "---$"])
 def test_separator_that_yaml_sees_but_kubectl_does_not_is_refused(before: str, end: str) -> None:

@@ -108,6 +108,7 @@ def kubectl_objects(content: str) -> list[object]:
     return [tree for tree in map(goyaml.load, chunks) if tree is not None]
 
 
+@pytest.mark.slow
 @seeds
 def test_objects_survive_rendering_and_splitting_in_any_file_format(tmp_path: Path, seed: int) -> None:
     files = saved.files(seed, 40)

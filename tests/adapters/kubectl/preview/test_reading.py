@@ -22,6 +22,7 @@ from tests.adapters.kubectl.factories import FinishedCommand, kubectl_for, live,
 from tests.strategies import for_each
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("new", [False, True], ids=["live", "created"])
 @pytest.mark.parametrize(
     ("ours", "theirs", "said"),
