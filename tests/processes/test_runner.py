@@ -535,7 +535,6 @@ class TestRunnerExit:
         assert runner.run(bench.command("open('started', 'w')")) == Outcome("interrupted")
         assert not (bench.directory / "started").exists()
 
-    @pytest.mark.slow
     def test_many_commands_leave_no_open_file_thread_or_zombie(self, bench: Bench) -> None:
         def count_resources() -> tuple[int, int]:
             return len(list(Path("/dev/fd").iterdir())), threading.active_count()

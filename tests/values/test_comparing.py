@@ -171,3 +171,8 @@ def test_a_cut_keeps_the_difference() -> None:
     _, old, new = show(before, after)
     assert "xax" in old
     assert "xbx" in new
+
+
+def test_the_only_changed_scalar_of_a_set_is_paired_with_its_replacement() -> None:
+    (line,) = show(Unordered(["kept", "old"]), Unordered(["new", "kept"]))
+    assert line.endswith(": old → new")
