@@ -75,6 +75,7 @@ def older_argvs(command):
 )
 def test_an_older_recording_may_lack_a_command_that_was_added_later(command):
     assert may_be_missing(command, invocation(command))
+    assert not may_be_missing(command, invocation(command), has_digest=True)
 
 
 @pytest.mark.parametrize(

@@ -31,9 +31,11 @@ _ADDED_COMMANDS = (
     "helm template served <tmp>/*",
     "helm upgrade * --dry-run=server *",
     "helm version --short*",
-    "sops decrypt *",
 )
-"""Globs for the command lines that an older recording may lack."""
+"""Globs for the command lines that a recording without a scenario digest may lack."""
+
+_RECENTLY_ADDED_COMMANDS = ("sops decrypt *",)
+"""Globs for those that a recording with a scenario digest may lack too."""
 
 _ADDED_ATTEMPTS = (
     "kubectl apply *--dry-run=server * -f <set>",
@@ -86,13 +88,21 @@ def older_forms(command: Command, invocation: Invocation) -> Iterator[Invocation
             yield replace(invocation, argv=older_argv, env=_PULUMI_OLD_ENVIRONMENT)
 
 
-def may_be_missing(command: Command, invocation: Invocation) -> bool:
-    """Check whether an older recording may lack the command. Its replay then prints nothing."""
+def may_be_missing(command: Command, invocation: Invocation, *, has_digest: bool = False) -> bool:
+    """Check whether a recording may be older than the command. Its replay then prints nothing.
+
+    ``has_digest`` says that the recording has a scenario digest, which only newer ones have.
+    """
+    program, command_line = invocation.argv[0], str(invocation)
     if len(command.newer) >= len(command.argv):
         return True
+    if any(fnmatchcase(command_line, glob) for glob in _RECENTLY_ADDED_COMMANDS):
+        return True
+    # Excusing more than necessary would hide a bug that runs a command too many.
+    if has_digest:
+        return False
 
     globs = _ADDED_COMMANDS + _ADDED_ATTEMPTS if command.tried else _ADDED_COMMANDS
-    program, command_line = invocation.argv[0], str(invocation)
     if any(fnmatchcase(command_line, glob) for glob in globs if glob.startswith(program)):
         return True
     return (

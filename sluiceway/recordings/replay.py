@@ -105,7 +105,8 @@ class Replay:
                 self._used_numbers.add(number)
                 return self.step.commands[number - 1]
 
-        if legacy_commands.may_be_missing(command, invocation):
+        has_digest = bool(self.recording.scenario_digest)
+        if legacy_commands.may_be_missing(command, invocation, has_digest=has_digest):
             return RecordedCommand(invocation, exit_code=0)
 
         from sluiceway.recordings import missing  # noqa: PLC0415 - rarely needed
