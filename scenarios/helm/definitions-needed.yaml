@@ -3,7 +3,6 @@ description: >-
   is named after its case.
 example: helm-cases
 repository: octo-org/shop
-values: true
 showInputs: true
 stacks:
   - {path: merged, tool: helm, options: {release: merged, namespace: shop, chart: ./}}
