@@ -45,7 +45,10 @@ class InputsRunner:
         return self.start(command).wait()
 
     def _find_private_files(self, command: Command) -> Iterator[Path]:
+        private = str(self.private)
         for argument in command.argv:
+            if private not in argument:
+                continue
             # An argument is either a path or ``--flag=path``. The path may be a directory.
             path = Path(argument.rpartition("=")[2])
             if path.is_relative_to(self.private):

@@ -4,8 +4,8 @@ Recording and replaying both use the ``Player``. They differ only in the runners
 it: one kind starts real tools, and the other answers from a recording.
 """
 
+import os
 import shutil
-import tempfile
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field, replace
@@ -241,7 +241,8 @@ class Player(Host):
 
     @contextmanager
     def open_private_directory(self) -> Iterator[Path]:
-        private = Path(tempfile.mkdtemp(prefix="private-", dir=self.scratch))
+        private = self.scratch / f"private-{os.urandom(4).hex()}"
+        private.mkdir(0o700)
         try:
             yield private
         finally:

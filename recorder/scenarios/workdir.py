@@ -37,7 +37,8 @@ def create(scenario: Scenario, root: Path) -> None:
         raise ScenarioError(
             f"{location}: there is no example {scenario.example} in {example.parent}"
         )
-    shutil.copytree(example, root, symlinks=True, ignore=shutil.ignore_patterns(*_IGNORED_FILES))
+    ignore = shutil.ignore_patterns(*_IGNORED_FILES)
+    shutil.copytree(example, root, symlinks=True, ignore=ignore, copy_function=shutil.copy)
 
     if scenario.stacks:
         config = {"stacks": list(scenario.stacks)}

@@ -32,7 +32,7 @@ class PathPlaceholders:
         self._originals = originals or {}
         self.paths = {**named, ROOT: str(root), TMP: str(private)}
         """The local path of each placeholder."""
-        self._placeholder_pattern = re.compile("|".join(map(re.escape, self.paths)))
+        self._placeholder_pattern = _compile_alternatives(tuple(self.paths))
 
         # A tool may print a path with its symlinks resolved.
         self._placeholders_by_path: dict[str, str] = {}
@@ -68,6 +68,11 @@ class PathPlaceholders:
     def contains_placeholder(self, text: str) -> bool:
         """Check for a literal placeholder, with which :meth:`fill` could not undo :meth:`hide`."""
         return self._placeholder_pattern.search(text) is not None
+
+
+@lru_cache(maxsize=64)
+def _compile_alternatives(strings: tuple[str, ...]) -> re.Pattern[str]:
+    return re.compile("|".join(map(re.escape, strings)))
 
 
 def _find_occurrences(path: str, text: str) -> Iterator[int]:
