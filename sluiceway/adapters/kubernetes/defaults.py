@@ -102,6 +102,12 @@ _COPIED_FROM_SIBLING = {"serviceAccount": "serviceAccountName", "targetPort": "p
 _SERVICE_REFERENCE_PORT = 443
 """The default port of the ``service`` that an APIService or a webhook calls."""
 
+_CLAIM_TEMPLATES = ("spec", "volumeClaimTemplates")
+_CLAIM_TEMPLATE_DEFAULTS: dict[Path, str] = {
+    ("kind",): "PersistentVolumeClaim",
+    ("status", "phase"): "Pending",
+}
+
 
 def is_server_default(tree: Any, path: Path) -> bool:
     """Check whether everything at ``path`` is what the API server would fill in by itself."""
@@ -130,6 +136,8 @@ def _is_default_leaf(tree: Any, path: Path) -> bool:
         return spec.get("policyTypes") == default_types
     if path[-2:] == ("service", "port"):
         return is_same_tree(value, _SERVICE_REFERENCE_PORT)
+    if path[:2] == _CLAIM_TEMPLATES and value == _CLAIM_TEMPLATE_DEFAULTS.get(path[3:]):
+        return True
     return any(is_same_tree(value, default) for default in _DEFAULTS_BY_FIELD.get(field_name, ()))
 
 
