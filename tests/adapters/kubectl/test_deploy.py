@@ -1,12 +1,15 @@
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
-from sluiceway.adapters.errors import returns_failure
+from sluiceway.adapters.errors import StepFailed, returns_failure
 from sluiceway.adapters.kubectl.cluster.readings import Pair
+from sluiceway.adapters.kubectl.deploy import prune
 from sluiceway.adapters.kubectl.deploy.deploy import deploy_plan
 from sluiceway.adapters.kubectl.manifests.rendering import Rendered
 from sluiceway.adapters.kubectl.plan import KubectlPlan
+from sluiceway.adapters.kubectl.private_files import PRUNE_FILE
 from sluiceway.adapters.kubectl.pruning.inventory import Inventory
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
 from sluiceway.adapters.kubectl.pruning.rules import Candidate
@@ -93,3 +96,15 @@ def test_a_name_with_a_space_is_read_as_applied(tmp_path: Path) -> None:
     result = deployed(tmp_path, Warned(applied=b"role.rbac.authorization.k8s.io/a b serverside-applied\n"), role)
 
     assert result == Deployed((f"applied {role.address}",))
+
+
+def test_prune_file_that_changed_after_the_apply_deletes_nothing(tmp_path: Path) -> None:
+    kubectl = kubectl_for(workplace(Warned(), tmp_path))
+    saved = SavedSet(kubectl, Rendered(b"", ()), b"", Pruning(Inventory("inventory"), deletes=(GOES,))).write()
+    plan = KubectlPlan(saved, prune_digest=kubectl.files.write(PRUNE_FILE, b"what the row named"))
+    kubectl.files.write(PRUNE_FILE, b"another object")
+
+    with patch.object(prune, "recheck_deletes", return_value={}), pytest.raises(StepFailed) as caught:
+        prune.prune(kubectl, plan, applied=())
+
+    assert "the prune file" in caught.value.reason.what

@@ -20,13 +20,15 @@ from tests.fakes import FakeRunner, stack
 from tests.strategies import any_text, for_all, integers, one_of
 
 
-def cluster(path: str, context: str | None = None, **environment: str) -> str:
-    return cluster_digest(Workplace(stack(path), Path("/repo"), FakeRunner(), Path(), environment=environment), context)
+def cluster(path: str, context: str | None = None, server: str | None = None, **environment: str) -> str:
+    workplace = Workplace(stack(path), Path("/repo"), FakeRunner(), Path(), environment=environment)
+    return cluster_digest(workplace, context, server)
 
 
 def test_cluster_digest_depends_on_kubeconfig_and_context() -> None:
     assert cluster("a", HOME="/me", OTHER="1") == cluster("b", KUBECONFIG="/me/.kube/config")
     assert cluster("a", "staging") != cluster("a", "production")
+    assert cluster("a", server="https://one.test") != cluster("a", server="https://two.test")
     assert cluster("a", KUBECONFIG="/one") != cluster("a", KUBECONFIG="/two")
     assert cluster("a", KUBECONFIG="own") != cluster("b", KUBECONFIG="own")
 

@@ -7,14 +7,15 @@ from typing import Any
 
 import pytest
 
-from sluiceway.adapters.errors import StepFailed
-from sluiceway.adapters.kubectl.pruning.deletion import delete_objects, find_late_takeover
+from sluiceway.adapters.errors import StepFailed, UnreadableOutput
+from sluiceway.adapters.kubectl.pruning.deletion import delete_objects, find_late_takeover, recheck_deletes
 from sluiceway.adapters.kubectl.pruning.inventory import (
     LEAVING_ANNOTATION,
     STACK_ANNOTATION,
     Inventory,
     compute_leaving_mark,
     format_listing,
+    read_inventory,
     stack_inventory_name,
 )
 from sluiceway.adapters.kubectl.pruning.planning import Pruning
@@ -22,7 +23,7 @@ from sluiceway.adapters.kubectl.pruning.rules import Candidate
 from sluiceway.adapters.kubernetes.objects import ObjectRef
 from sluiceway.model.reasons import Reason
 from sluiceway.processes import Command, Outcome, Running
-from tests.adapters.kubectl.factories import kubectl_for, live, workplace
+from tests.adapters.kubectl.factories import applied, kubectl_for, live, manifest, owned_by, workplace
 
 A, B = (ObjectRef("v1", "ConfigMap", None, name) for name in "ab")
 GONE = tuple(Candidate(listed, live(name=listed.name)) for listed in (A, B))
@@ -139,3 +140,20 @@ def test_object_that_survives_a_successful_delete_fails_the_deploy() -> None:
     assert failure.reason.names == {"objects": "ConfigMap/t/a"}
     assert failure.notes == ("ConfigMap/t/b is being deleted and waits for its finalizers (a.example/hold)",)
     assert failure.done == ()
+
+
+def test_object_that_turns_out_to_be_in_the_set_is_not_deleted() -> None:
+    current = live(metadata=owned_by(applied()))
+    answers = Answers([printed(current.tree), printed(MINE)])
+    pruning = Pruning(Inventory(OWN), format_listing((A, B)), GOING, deletes=(Candidate(A, current),))
+
+    with pytest.raises(StepFailed) as caught:
+        recheck_deletes(kubectl_for(workplace(answers), manifest(namespace="t")), pruning)
+
+    assert caught.value.reason.names == {"object": "ConfigMap/t/a"}
+
+
+@pytest.mark.parametrize("answer", [[inventory("sluiceway-other", "lodger", (A,))], [MINE, MINE]])
+def test_only_the_requested_inventory_is_accepted(answer: list[Any]) -> None:
+    with pytest.raises(UnreadableOutput):
+        read_inventory(kubectl_for(workplace(Answers([printed(*answer)]))), OWN)

@@ -85,3 +85,14 @@ def test_deleting_a_referenced_object_gives_a_warning(waits):
     *old, new = warn_of_references(used, pairing(workload("Deployment", {}, OLD), {}), waits=waits)
     assert new.startswith(f"{NEW.address} is deleted, but Deployment.apps/t/db in the manifests still refers to it")
     assert ["referred to it so far" in note for note in old] == ([] if waits else [True])
+
+
+def test_pods_that_cannot_be_read_for_another_reason_stop_the_delete():
+    def fail(*_):
+        raise StepFailed(Reason("tool-error", "The cluster can't be reached"))
+
+    unreachable = kubectl()
+    unreachable.get = fail
+
+    with pytest.raises(StepFailed):
+        find_still_used(unreachable, GENERATED, deletes=[OLD], previewed_objects=[], has_waited=True)

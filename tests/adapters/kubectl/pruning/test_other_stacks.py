@@ -54,3 +54,24 @@ def test_a_stack_whose_files_were_emptied_keeps_nothing(tmp_path):
     (tmp_path / "other").write_text("# Nothing.\n")
 
     assert kept_names(tmp_path, options={"prune": True}) == ""
+
+
+@pytest.mark.parametrize(("is_destroy", "users"), [(True, ["other"]), (False, [])])
+def test_only_a_destroy_searches_the_stacks_of_another_context_on_the_same_server(tmp_path, is_destroy, users):
+    (tmp_path / "other").write_text("{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: t}}")
+    (tmp_path / "config").write_text(
+        "clusters: [{name: shared, cluster: {server: 'https://example.test'}}]\n"
+        "contexts: [{name: first, context: {cluster: shared}}, {name: second, context: {cluster: shared}}]\n"
+    )
+    environment = {"KUBECONFIG": str(tmp_path / "config")}
+    place = replace(
+        workplace(root=tmp_path, environment=environment, environment_of=lambda _stack: environment),
+        stack=Stack("web", "web", "kubectl", {"context": "first"}, destroy=is_destroy),
+        neighbours=(Stack("other", "other", "kubectl", {"context": "second"}),),
+    )
+    candidates = [Candidate(ObjectRef.of(live()), live())]
+
+    with patch.object(other_stacks, "_list_inventories", return_value=[]):
+        uses = other_stacks.find_other_uses(Kubectl.for_stack(place), Inventory("own"), candidates).uses
+
+    assert [use.stack_id for use in uses] == users
