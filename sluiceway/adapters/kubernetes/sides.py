@@ -81,10 +81,13 @@ class SideBuilder:
         return tuple(sides)
 
     def _widen_to_list(self, difference: Difference) -> Difference | None:
-        """Return the whole list for a scalar item, whose neighbour may be ``--password``."""
+        """Return the whole list if it is reordered, or if a scalar item differs.
+
+        Such an item can't be judged alone, because its neighbour may be ``--password``.
+        """
         subject = difference.subject
         if difference.op == "reorder":
-            return None if isinstance(subject.node[0], dict | list) else difference
+            return difference
         if not isinstance(subject.path[-1], int) or isinstance(subject.node, dict | list):
             return None
 
