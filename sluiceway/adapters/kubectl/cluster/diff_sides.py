@@ -23,6 +23,9 @@ _ALWAYS_PARSED: _KeyTree = {
 }
 """These keys are parsed even if they are equal on both sides."""
 
+_VARIABLE_KEYS = frozenset({"env", "envFrom"})
+"""These are parsed beside any change. If they refer to a Secret, an old value is hidden."""
+
 _KEY_LINE = re.compile(r"(?P<indent> *)(?P<key>[A-Za-z_][A-Za-z0-9_./-]*):(?: |\Z)")
 
 _SIMPLE_SCALAR_LINE = re.compile(r" *[^:]+: (?P<value>[A-Za-z0-9_][A-Za-z0-9_./-]*)\Z")
@@ -67,7 +70,7 @@ def _load_maps(
     live_map, merged_map = {}, {}
     for key in live_blocks | merged_blocks:
         live_block, merged_block = live_blocks.get(key), merged_blocks.get(key)
-        if live_block == merged_block and key not in required:
+        if live_block == merged_block and key not in required and key not in _VARIABLE_KEYS:
             continue
         live_value, merged_value = _load_values(
             key, live_block, merged_block, indent=indent, required=required.get(key, {})

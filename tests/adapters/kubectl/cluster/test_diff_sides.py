@@ -104,3 +104,10 @@ def test_arbitrary_lines_compare_like_full_trees_or_are_refused(
         return
     if alone is not None:
         assert difference(*together).keys() == difference(*alone).keys()
+
+
+@pytest.mark.parametrize(("changed", "equal"), [("env", "envFrom"), ("args", "env")])
+def test_variables_are_kept_beside_a_change_because_they_may_refer_to_a_secret(changed: str, equal: str) -> None:
+    spec = {changed: ["old"], equal: [{"secretRef": {"name": "db"}}]}
+    _, merged = load_sides(dump({"spec": spec}), dump({"spec": {**spec, changed: []}}))
+    assert merged["spec"][equal] == spec[equal]
