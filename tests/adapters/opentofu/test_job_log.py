@@ -145,6 +145,35 @@ def test_error_without_a_location_may_quote_an_ephemeral_resource(tool):
     code = 'ephemeral "token" "a" { scope = var.secret }'
     assert "QUOTED" not in tool.logged(code, file="")
     assert "QUOTED" in tool.logged(code, file="", summary="Error acquiring the state lock")
+    assert "QUOTED" not in tool.logged(code, file="", address="ephemeral.token.a")
+    assert "QUOTED" in tool.logged(code, file="", address="db.main")
+
+
+def test_error_without_a_location_may_quote_an_action(tool):
+    assert "QUOTED" not in tool.logged('action "ring" "a" {\nconfig { text = var.secret }\n}', file="")
+
+
+def test_computed_secret_of_a_provider_is_not_masked_by_the_plan(tool):
+    code = 'provider "db" { url = upper(var.secret) }\nresource "db" "a" {}'
+    assert "QUOTED" not in tool.logged(code, line=2, address="db.a", shown=True)
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [{"address": "db.a", "summary": "Invalid index"}, {"summary": "got QUOTED", "detail": ""}],
+    ids=["worded like the tool's", "without address and detail"],
+)
+def test_provider_error_is_not_taken_for_one_of_the_tool(tool, fields):
+    assert "QUOTED" not in tool.logged('resource "db" "a" { size = var.secret }', **fields)
+
+
+def test_write_only_and_nested_arguments_count_as_secrets(tool, monkeypatch):
+    nested = {"block": {"attributes": {"phrase": {"sensitive": True}}}}
+    block = {"attributes": {"once": {"write_only": True}}, "block_types": {"login": nested}}
+    monkeypatch.setitem(PROVIDER["resource_schemas"], "db", {"block": block})
+
+    assert "QUOTED" not in tool.logged('resource "db" "a" {\nonce = "literal"\n}', line=2, address="db.a")
+    assert "QUOTED" not in tool.logged('resource "db" "a" {\nlogin {\nphrase = "a"\n}\n}', line=3, address="db.a")
 
 
 @pytest.mark.slow

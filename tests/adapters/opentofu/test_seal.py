@@ -55,6 +55,14 @@ def test_caller_identity_in_an_output_does_not_block_deploying_an_object(tofu):
     assert tofu.deploy(lambda _row: Approved(approved)).outcome == "deployed"
 
 
+def test_hash_covers_the_code_of_an_output_whose_value_it_leaves_out(tofu):
+    def hash_with(attribute):
+        arrange(tofu, OUTPUT.replace(".arn", attribute), output="beside")
+        return tofu.preview().hash
+
+    assert hash_with(".arn") != hash_with(".user_id")
+
+
 def test_caller_identity_in_the_only_change_moves_the_deploy_and_is_named(tofu):
     arrange(tofu, OUTPUT, output="alone")
     previewed = tofu.preview()

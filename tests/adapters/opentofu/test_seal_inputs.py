@@ -153,3 +153,34 @@ def test_moved_deploy_names_an_untracked_file_outside_the_stack_directory(tofu, 
     write(tofu, {"main.tf": unknown_argument('filemd5("../build/app.zip")'), "../build/app.zip": "built"})
 
     assert "the untracked file ../build/app.zip." in tofu.deploy(lambda _row: Approved("0" * 16)).notes[-2]
+
+
+@pytest.mark.parametrize(
+    ("code", "argument"),
+    [("", '"ROOT/net/run.sh"'), ('terraform {\nbackend "consul" { path = "run.sh" }\n}\n', '"run.sh"')],
+    ids=["absolute path", "named like a remote state"],
+)
+def test_hash_covers_a_script_in_the_checkout(tofu, code, argument):
+    def hash_with(script):
+        path = argument.replace("ROOT", str(tofu.world.root))
+        write(tofu, {"main.tf": code + unknown_argument(path), "run.sh": script})
+        return tofu.preview().hash
+
+    assert hash_with("reader") != hash_with("admin")
+
+
+@pytest.mark.parametrize(
+    ("resource", "after_unknown"),
+    [("", {}), ('resource "terraform_data" "a" {}', True)],
+    ids=["code not found", "whole object unknown"],
+)
+def test_hash_covers_all_code_if_the_arguments_of_an_object_cannot_be_judged(tofu, resource, after_unknown):
+    plan = json.loads(PRINTED["show"])
+    plan["resource_changes"][0]["change"]["after_unknown"] = after_unknown
+    tofu.printed["show"] = json.dumps(plan)
+
+    def hash_with(role):
+        write(tofu, {"main.tf": f'locals {{ role = "{role}" }}\n{resource}'})
+        return tofu.preview().hash
+
+    assert hash_with("reader") != hash_with("admin")
