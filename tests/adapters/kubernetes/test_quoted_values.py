@@ -128,3 +128,9 @@ def test_a_long_line_takes_linear_time(piece: str) -> None:
     began = time.process_time()
     logged(piece * (100_000 // len(piece)))
     assert time.process_time() - began < 5
+
+
+def test_repetition_of_a_long_refused_value_is_left_out() -> None:
+    value = "hide" * 500
+
+    assert "hide" not in logged(f'Invalid value: "{value}": {value} is too long')
