@@ -32,6 +32,11 @@ def strip_escapes(line: str, *, keep_colour: bool = False) -> str:
     return pattern.sub("", line)
 
 
+def split_at_escapes(line: str) -> list[str]:
+    """Return the text between the escapes. Joined, it is the result of :func:`strip_escapes`."""
+    return _ESCAPE.split(line)
+
+
 def make_encodable(text: str, encoding: str | None) -> str:
     """Replace the characters that ``encoding`` lacks with ASCII fallbacks or backslash escapes."""
     encoding = encoding or "utf-8"

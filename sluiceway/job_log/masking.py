@@ -9,7 +9,7 @@ import re
 import threading
 from collections.abc import Iterable, Iterator, Mapping
 
-from sluiceway.job_log.escapes import strip_escapes
+from sluiceway.job_log.escapes import split_at_escapes, strip_escapes
 from sluiceway.job_log.folded import FoldedSecrets
 from sluiceway.job_log.gaps import Gap, GappedLine, apply_gaps
 from sluiceway.job_log.spellings import MIN_MASKED_LENGTH, list_base64_fragments, list_spellings
@@ -112,13 +112,14 @@ class Masker:
             return apply_gaps(uncoloured, [*folded_gaps, *self.find_gaps(uncoloured)])
 
         masked = self.mask(line)
-        if "\x1b" not in masked:
+        if "\x1b" not in line:
             return masked
 
-        # A secret that has a colour code in its middle is found only without the colours.
-        stripped = strip_escapes(masked)
-        masked_again = self.mask(stripped)
-        return masked if masked_again == stripped else masked_again
+        # A secret that has a colour code in its middle is found only without the colours. That
+        # search must see the unmasked line, because a part of the secret may be a secret too.
+        gaps = [*self.find_gaps(uncoloured), *self._find_gaps_between_colours(line)]
+        masked_uncoloured = apply_gaps(uncoloured, gaps)
+        return masked if strip_escapes(masked) == masked_uncoloured else masked_uncoloured
 
     def find_gaps(self, text: str) -> list[Gap]:
         """Return a gap for each occurrence of a known value."""
@@ -151,6 +152,14 @@ class Masker:
                 decoded, offsets = _percent_decode(variant)
                 for start, end in self.find_secrets(decoded, decodings - 1):
                     yield offsets[start], offsets[end]
+
+    def _find_gaps_between_colours(self, line: str) -> Iterator[Gap]:
+        """Yield gaps in the uncoloured line. A colour may be all that separates two words."""
+        offset = 0
+        for piece in split_at_escapes(line):
+            for start, end, _ in self.find_gaps(piece):
+                yield Gap(offset + start, offset + end)
+            offset += len(piece)
 
     def _find_maybe_secrets(self, text: str) -> Iterator[_Span]:
         spans = _drop_parts_of_words(text, list(self._maybe_secrets.find_spans(text)))

@@ -5,10 +5,12 @@ from base64 import b64encode, urlsafe_b64encode
 from dataclasses import asdict
 from urllib.parse import quote, quote_plus
 
-from sluiceway.job_log.masking import Masker, MaybeSecret
+from sluiceway.job_log.gaps import Gap, GappedLine
+from sluiceway.job_log.masking import HiddenValue, Masker, MaybeSecret
 from sluiceway.model.changes import Change, Edit, ShownValue
+from sluiceway.model.reasons import Reason
 from sluiceway.model.row_masking import mask_row
-from sluiceway.model.rows import Row
+from sluiceway.model.rows import Footprint, Row
 from sluiceway.model.show_values import to_readable_value
 from tests.strategies import for_all, for_each, text_of
 
@@ -86,3 +88,47 @@ def test_a_secret_that_a_file_escapes_is_masked_when_yaml_quotes_that_file() -> 
     masker.add([secret])
     for escaped in (secret.replace("'", "''"), json.dumps(json.dumps(secret)[1:-1])[1:-1]):
         assert masker.mask(json.dumps(f"password: {escaped};")) == '"password: ***;"'
+
+
+@for_each(
+    [
+        ("a: admin-Z\x1b[7mx8\x1b[0m1kq b", "a: *** b"),
+        ("a: \x1b[31mold\x1b[32madmin\x1b[0m b", "a: \x1b[31mold\x1b[32m***\x1b[0m b"),
+        ("a: admin-Z\x1b[7mx81kq \x1b[31mold\x1b[32madmin\x1b[0mnew", "a: *** old***new"),
+    ]
+)
+def test_coloured_secret_is_masked_whole_although_a_part_of_it_is_known_too(line: str, shown: str) -> None:
+    assert make_masker(MaybeSecret("admin"), "admin-Zx81kq").mask_diff_line(line) == shown
+
+
+def test_line_that_contains_every_spelling_is_masked() -> None:
+    assert make_masker(MaybeSecret("secret")).mask("secret c2VjcmV0") == "*** ***"
+
+
+def test_gapped_line_hides_its_gaps_without_a_masker() -> None:
+    assert GappedLine("a secret b", (Gap(2, 8),)) == "a *** b"
+
+
+def test_short_secrets_and_hidden_values_are_listed_as_unsearched() -> None:
+    masker = make_masker(" abc ", "abcd", MaybeSecret("xyz"), MaybeSecret("maybe"), HiddenValue("hidden"))
+    assert masker.list_unsearched_secrets() == {" abc ", "hidden"}
+
+
+def test_secret_item_name_is_masked_in_both_reasons() -> None:
+    reason = Reason("tool-error", "env[t0ken] and args[1000] conflict", "")
+    row = Row("app", "kubectl", "pending", reason=reason, drift_reason=reason)
+    masked = mask_row(row, make_masker("t0ken", "1000").contains_secret)
+    assert masked.reason == masked.drift_reason == Reason("tool-error", "env[***] and args[1000] conflict", "")
+
+
+def test_note_shows_a_secret_item_name_only_beside_an_address_that_has_it() -> None:
+    row = Row(
+        "app",
+        "kubectl",
+        "pending",
+        changes=(Change("A/changed", "A", "changed", "update"),),
+        footprint=Footprint("", ("A/unchanged",)),
+        notes=("A/changed env[changed]", "A/unchanged env[unchanged]", "A/other env[changed]"),
+    )
+    masked = mask_row(row, make_masker("changed").contains_secret)
+    assert masked.notes == (*row.notes[:2], "A/other env[***]")
