@@ -41,7 +41,8 @@ class Internals(Masker):
     """A masker that remembers what it is told. It also takes the step's commands and previews.
 
     With ``hide_paths``, which replaces the replay's temporary paths in a string, the summary of a
-    command also covers its ``tuning`` and the files in its private copies.
+    command also covers its ``tuning`` and the files in its private copies, and that of a preview
+    covers the digest of its destination.
     """
 
     def __init__(self, hide_paths: Callable[[str], str] | None = None) -> None:
@@ -84,6 +85,8 @@ class Internals(Masker):
                 if sides.key:
                     self._strings_by_role["variableNames"].add(f"{path} {sides.key}")
 
+        if self._hide_paths and preview.footprint.where:
+            self._strings_by_role["destinations"].add(preview.footprint.where)
         if preview.is_free_of_drift:
             self._strings_by_role["stacksFreeOfDrift"].add(stack_id)
         if preview.plan is not None:

@@ -80,6 +80,10 @@ def build_stack_snapshot(
         optional_data["upkeep"] = row.upkeep
         optional_data["refreshed"] = row.refreshed
         optional_data["footprint"] = list(row.footprint.addresses)
+        # No report prints them, but a finished row must not carry values that may be secret.
+        optional_data["rawValues"] = [
+            change.address for change in row.changes_and_drift if change.sides is not None
+        ]
         optional_data["facts"] = row.facts and _build_facts_data(row.facts)
     if row_with_all_values:
         optional_data["allValues"] = _list_values_by_address(row_with_all_values)

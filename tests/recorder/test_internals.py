@@ -4,6 +4,9 @@ import sys
 from pathlib import Path
 
 from recorder.internals import Internals
+from sluiceway.adapters.base import Preview
+from sluiceway.model.changes import Diff
+from sluiceway.model.rows import Footprint
 from sluiceway.processes import Command
 
 
@@ -25,3 +28,12 @@ def test_variables_and_private_files_count_but_not_where_they_are(tmp_path: Path
     assert summarise(tmp_path / "first", value="b") != summary
     assert summarise(tmp_path / "first", script="true") != summary
     assert summarise(tmp_path / "first", mode=0o600) != summary
+
+
+def test_destination_is_summarised_only_with_the_environment() -> None:
+    def summarise_preview(internals: Internals, where: str) -> str | None:
+        internals.add_preview(Preview(Diff("web"), footprint=Footprint(where)))
+        return internals.to_data().get("destinations")
+
+    assert summarise_preview(Internals(str), "here") != summarise_preview(Internals(str), "there")
+    assert summarise_preview(Internals(), "here") is None
