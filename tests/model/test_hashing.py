@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from sluiceway.model.changes import Change, Diff, Holder, ShownValue
-from sluiceway.model.hashing import canonical_json, diff_hash
+from sluiceway.model.hashing import canonical_json, diff_hash, drop_shown_values
 from tests.strategies import builds, for_all, one_of, random_generator, text_of, tuples_of
 
 strings = text_of('ab.-/"\\\0\x07\n\x7f\u2028é\uffee😀\U00010000\ud800', 5)
@@ -146,3 +146,9 @@ def test_everything_that_is_shown_is_hashed(generated: tuple[Change, ...]) -> No
 def test_drift_is_hashed_apart_from_changes() -> None:
     change = Change("A", "T", "n", "delete")
     assert len({diff_hash(diff) for diff in (Diff("w", (change,)), Diff("w", (), (change,)), Diff("w"))}) == 3
+
+
+def test_shown_values_are_dropped_from_changes_and_drift() -> None:
+    bare = Change("A", "T", "n", "update", ("k",))
+    shown = replace(bare, values=(ShownValue("k", "old", "new"),))
+    assert drop_shown_values(Diff("web", (shown,), (shown,))) == Diff("web", (bare,), (bare,))

@@ -21,6 +21,10 @@ def test_seal_is_hashed() -> None:
     assert diff_hash(Diff("web", (A,), seal="x")) != diff_hash(Diff("web", (A,)))
 
 
+def test_seal_is_hashed_with_drift_alone() -> None:
+    assert diff_hash(Diff("web", (), (A,), seal="x")) != diff_hash(Diff("web", (), (A,), seal="y"))
+
+
 def test_seal_does_not_affect_hash_of_a_stack_in_sync() -> None:
     assert diff_hash(Diff("envs/prod", seal=Seals({"A/a": "1"}).over(()))) == "e0f919130abe4bf7"
 

@@ -1,4 +1,5 @@
 import threading
+from dataclasses import replace
 
 import pytest
 
@@ -8,6 +9,7 @@ from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, DriftFound, Failure
 from sluiceway.model.rows import Row
+from sluiceway.model.sides import FieldSides
 from sluiceway.model.stacks import Stack
 from sluiceway.runs.preview import preview_stack, preview_stacks
 from tests.fakes import CANARY, CONFLICT, CREATE, DELETE, DRIFT, UPDATE, FakeAdapter, World, fake_clock, stack, stacks
@@ -253,3 +255,18 @@ def test_missing_namespace_suggests_deploying_dependencies_first(world, depends_
     web = stack("web", *depends_on)
     row = preview_stack(world.job(FakeAdapter(previews={"web": failure}), [web, stack("base")]), web)
     assert row.reason.next_step.startswith(step)
+
+
+def test_error_in_values_is_reported_and_leaves_no_raw_value(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+    def fail(*_: object, **__: object) -> None:
+        raise ValueError(CANARY)
+
+    monkeypatch.setattr("sluiceway.values.rows.add_value_lines", fail)
+    change = replace(UPDATE, sides=(FieldSides(("data", "greeting"), "old", CANARY),))
+    job = world.job(FakeAdapter(previews={"web": (change,)}), [WEB], wants_values=True)
+    reported: list[Exception] = []
+    monkeypatch.setattr(job.host, "report_exception", lambda _stack, error: reported.append(error))
+
+    row = preview_stack(job, WEB)
+    assert (row.state, row.has_values, row.changes[0].sides, len(reported)) == ("pending", True, None, 1)
+    assert CANARY not in " ".join(row.notes)

@@ -33,6 +33,11 @@ def test_cluster_digest_depends_on_kubeconfig_and_context() -> None:
     assert cluster("a", KUBECONFIG="own") != cluster("b", KUBECONFIG="own")
 
 
+def test_cluster_digest_depends_on_the_server() -> None:
+    workplace = Workplace(stack("a"), Path("/repo"), FakeRunner(), Path())
+    assert cluster_digest(workplace, None, "https://one.test") != cluster_digest(workplace, None, "https://two.test")
+
+
 KEY = "6f0c2a3e-1111-4222-8333-444455556666"
 
 
