@@ -4,6 +4,7 @@ description: >-
   its hash covers the output that it reads, and a job that has a key accepts such a hash.
 example: opentofu-basic
 repository: octo-org/shop
+values: true
 stacks:
   - {path: lines, tool: <tool>, options: {localState: true}, set: {secrets: {env: SECRETS, secret: true}}}
   - {path: destroyed, tool: <tool>, options: {localState: true}, destroy: true}
@@ -13,7 +14,10 @@ steps:
   - write: lines/main.tf
     text: |
       variable "secrets" { sensitive = true }
-      resource "terraform_data" "word" { input = sensitive("lamp") }
+      output "word" {
+        value     = "lamp"
+        sensitive = true
+      }
       resource "terraform_data" "lines" {
         input = join("\n", [
           "colour around \u001b[32mhide-whole\u001b[0m stays",
@@ -47,9 +51,17 @@ steps:
   - write: reader/main.tf
     text: |
       variable "host" {}
-      resource "terraform_data" "host" { input = var.host }
+      resource "terraform_data" "host" { input = "${var.host} with q7z" }
   - deploy: recorded
     stack: source
     hash: "3db3808b093716a4"  # of a preview without the key
     environment: {SLUICEWAY_SEAL_KEY: CANARY-credentials-0123456789abcdefghij}
+  # A secret that is too short for the log's masker is still hidden in the reader's values.
+  - write: source/pin.tf
+    text: |
+      output "pin" {
+        value     = "q7z"
+        sensitive = true
+      }
+  - {deploy: arranged, stack: source}
   - {preview: recorded, stack: reader}

@@ -12,6 +12,7 @@ from sluiceway.model.results import Deployed, Failure
 from sluiceway.model.rows import AwaitedOutput
 from sluiceway.model.sealing import Seals
 from sluiceway.model.settings import Output, Outputs, Setting, SettingValue
+from sluiceway.model.sides import FieldSides
 from sluiceway.model.sources import SOURCE_UNREADABLE
 from sluiceway.runs.deploy import Approved, DeployOptions, deploy_stack, deploy_stacks
 from sluiceway.runs.diff import diff_stack
@@ -189,3 +190,13 @@ def test_waiting_stack_is_neither_deployed_nor_diffed(world: World) -> None:
     assert deploy_stack(job, APP, approve=lambda _row: Approved("0" * 16)).outcome == "refused"
     assert isinstance(diff_stack(job, APP), Failure)
     assert [step for step in adapter.calls if step in ("preview app", "deploy app", "diff app")] == []
+
+
+@pytest.mark.parametrize("is_secret", [True, False])
+def test_removed_string_is_hidden_if_a_setting_is_secret(world: World, is_secret: bool) -> None:
+    app = stack("app", settings=(Setting("token", env="TOKEN", is_secret=is_secret),))
+    change = replace(UPDATE, sides=(FieldSides(("data", "greeting"), before="moved-away"),))
+    adapter = CapableAdapter(previews={"app": (change,)})
+    job = world.job(adapter, [app], environment=lambda _stack: {"TOKEN": "hunter22"}, wants_values=True)
+    (line,) = preview_stack(job, app).changes[0].value_lines
+    assert (line.old == "moved-away") is not is_secret

@@ -4,15 +4,18 @@ description: The tool's diff prints a string of many lines, with secrets that co
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
-digest: sha256:da9be89ea0db0c13f5c2d929dd37e6180f9fc3493ef7ca754659fe1ae94a3355
-scenario_digest: sha256:e8ab1a55e932b3d88b91ca7c080e4fa5
+digest: sha256:af257a0f13429eb32bfbb00c6b9fedc9902bff8780e99c6dc69f40053e2b549b
+scenario_digest: sha256:6146af2725ce5c25fd209ee99e781a79
 steps:
 - diff: diff
   files:
     destroyed/main.tf: ''
     lines/main.tf: |
       variable "secrets" { sensitive = true }
-      resource "terraform_data" "word" { input = sensitive("lamp") }
+      output "word" {
+        value     = "lamp"
+        sensitive = true
+      }
       resource "terraform_data" "lines" {
         input = join("\n", [
           "colour around \u001b[32mhide-whole\u001b[0m stays",
@@ -90,8 +93,8 @@ steps:
     stdout: &plan |
       {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
       {"@level":"info","@message":"terraform_data.lines: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.lines","module":"","resource":"terraform_data.lines","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"lines","resource_key":null},"action":"create"},"type":"planned_change"}
-      {"@level":"info","@message":"terraform_data.word: Plan to create","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.word","module":"","resource":"terraform_data.word","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"word","resource_key":null},"action":"create"},"type":"planned_change"}
-      {"@level":"info","@message":"Plan: 2 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":2,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"info","@message":"Plan: 1 to add, 0 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":1,"change":0,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 1","@module":"tofu.ui","@timestamp":"<time>","outputs":{"word":{"sensitive":true,"action":"create"}},"type":"outputs"}
   - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed> -var-file=<set>
     in: <root>/lines
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -100,7 +103,7 @@ steps:
     in: <root>/lines
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
-      {"format_version":"1.2","terraform_version":"1.12.6","variables":{"secrets":{"value":"hide-whole\nhide-whole-and-hide-more\nhide-first hide-last\nnot-folded because-absent\n"}},"planned_values":{"root_module":{"resources":[{"address":"terraform_data.lines","mode":"managed","type":"terraform_data","name":"lines","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":"colour around \u001b[32mhide-whole\u001b[0m stays\ncolour inside hide-\u001b[7mwh\u001b[0mole stays\ncolour inside, after a shorter secret hide-whole-and-\u001b[7mhide\u001b[0m-more stays\nonly colours set a word apart, after hide-\u001b[7mwhole: \u001b[31mold\u001b[32mlamp\u001b[0mnew stays\ncolour without a secret \u001b[32mstays\u001b[0m\nfolded after column 80 ................................... hide-first\nnot folded in column 80 ................................. not-folded\n  \nhide-last not-folded because-absent are two secrets","triggers_replace":null},"sensitive_values":{}},{"address":"terraform_data.word","mode":"managed","type":"terraform_data","name":"word","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":"lamp","triggers_replace":null},"sensitive_values":{"input":true}}]}},"resource_changes":[{"address":"terraform_data.lines","mode":"managed","type":"terraform_data","name":"lines","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":"colour around \u001b[32mhide-whole\u001b[0m stays\ncolour inside hide-\u001b[7mwh\u001b[0mole stays\ncolour inside, after a shorter secret hide-whole-and-\u001b[7mhide\u001b[0m-more stays\nonly colours set a word apart, after hide-\u001b[7mwhole: \u001b[31mold\u001b[32mlamp\u001b[0mnew stays\ncolour without a secret \u001b[32mstays\u001b[0m\nfolded after column 80 ................................... hide-first\nnot folded in column 80 ................................. not-folded\n  \nhide-last not-folded because-absent are two secrets","triggers_replace":null},"after_unknown":{"id":true,"output":true},"before_sensitive":false,"after_sensitive":{}}},{"address":"terraform_data.word","mode":"managed","type":"terraform_data","name":"word","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":"lamp","triggers_replace":null},"after_unknown":{"id":true,"output":true},"before_sensitive":false,"after_sensitive":{"input":true}}}],"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.lines","mode":"managed","type":"terraform_data","name":"lines","provider_config_key":"terraform","expressions":{"input":{}},"schema_version":0},{"address":"terraform_data.word","mode":"managed","type":"terraform_data","name":"word","provider_config_key":"terraform","expressions":{"input":{}},"schema_version":0}],"variables":{"secrets":{"required":true,"sensitive":true}}}},"timestamp":"<time>","errored":false}
+      {"format_version":"1.2","terraform_version":"1.12.6","variables":{"secrets":{"value":"hide-whole\nhide-whole-and-hide-more\nhide-first hide-last\nnot-folded because-absent\n"}},"planned_values":{"outputs":{"word":{"sensitive":true,"type":"string","value":"lamp"}},"root_module":{"resources":[{"address":"terraform_data.lines","mode":"managed","type":"terraform_data","name":"lines","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":"colour around \u001b[32mhide-whole\u001b[0m stays\ncolour inside hide-\u001b[7mwh\u001b[0mole stays\ncolour inside, after a shorter secret hide-whole-and-\u001b[7mhide\u001b[0m-more stays\nonly colours set a word apart, after hide-\u001b[7mwhole: \u001b[31mold\u001b[32mlamp\u001b[0mnew stays\ncolour without a secret \u001b[32mstays\u001b[0m\nfolded after column 80 ................................... hide-first\nnot folded in column 80 ................................. not-folded\n  \nhide-last not-folded because-absent are two secrets","triggers_replace":null},"sensitive_values":{}}]}},"resource_changes":[{"address":"terraform_data.lines","mode":"managed","type":"terraform_data","name":"lines","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":"colour around \u001b[32mhide-whole\u001b[0m stays\ncolour inside hide-\u001b[7mwh\u001b[0mole stays\ncolour inside, after a shorter secret hide-whole-and-\u001b[7mhide\u001b[0m-more stays\nonly colours set a word apart, after hide-\u001b[7mwhole: \u001b[31mold\u001b[32mlamp\u001b[0mnew stays\ncolour without a secret \u001b[32mstays\u001b[0m\nfolded after column 80 ................................... hide-first\nnot folded in column 80 ................................. not-folded\n  \nhide-last not-folded because-absent are two secrets","triggers_replace":null},"after_unknown":{"id":true,"output":true},"before_sensitive":false,"after_sensitive":{}}}],"output_changes":{"word":{"actions":["create"],"before":null,"after":"lamp","after_unknown":false,"before_sensitive":true,"after_sensitive":true}},"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"outputs":{"word":{"sensitive":true,"value":"lamp","type":"string"}},"root_module":{}}},"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"outputs":{"word":{"sensitive":true,"expression":{"constant_value":"lamp"}}},"resources":[{"address":"terraform_data.lines","mode":"managed","type":"terraform_data","name":"lines","provider_config_key":"terraform","expressions":{"input":{}},"schema_version":0}],"variables":{"secrets":{"required":true,"sensitive":true}}}},"timestamp":"<time>","errored":false}
   - run: tofu show -no-color -var-file=<set> <plan-refreshed>
     in: <root>/lines
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -129,14 +132,10 @@ steps:
       \      + output = (known after apply)\n\
       \    }\n\
       \n\
-      \  # terraform_data.word will be created\n\
-      \  + resource \"terraform_data\" \"word\" {\n\
-      \      + id     = (known after apply)\n\
-      \      + input  = (sensitive value)\n\
-      \      + output = (known after apply)\n\
-      \    }\n\
+      Plan: 1 to add, 0 to change, 0 to destroy.\n\
       \n\
-      Plan: 2 to add, 0 to change, 0 to destroy.\n"
+      Changes to Outputs:\n\
+      \  + word = (sensitive value)\n"
   - run: tofu init -input=false -no-color
     in: <root>/not-initialised
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
@@ -162,7 +161,7 @@ steps:
   files:
     reader/main.tf: |
       variable "host" {}
-      resource "terraform_data" "host" { input = var.host }
+      resource "terraform_data" "host" { input = "${var.host} with q7z" }
     sluiceway.yaml: |
       stacks:
         - {path: source, tool: opentofu, options: {localState: true}}
@@ -203,6 +202,12 @@ steps:
       {"@level":"info","@message":"Apply complete! Resources: 0 added, 0 changed, 0 destroyed.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":0,"import":0,"remove":0,"forget":0,"operation":"apply"},"type":"change_summary"}
       {"@level":"info","@message":"Outputs: 1","@module":"tofu.ui","@timestamp":"<time>","outputs":{"host":{"sensitive":false,"type":"string","value":"db"}},"type":"outputs"}
 - preview: preview
+  files:
+    source/pin.tf: |
+      output "pin" {
+        value     = "q7z"
+        sensitive = true
+      }
   commands:
   - run: tofu version -json
     env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
@@ -215,7 +220,7 @@ steps:
     in: <root>/source
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |+
-      {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-1>","outputs":{"host":{"value":"db","type":"string"}},"resources":[],"check_results":null}
+      {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-1>","outputs":{"host":{"value":"db","type":"string"},"pin":{"value":"q7z","type":"string","sensitive":true}},"resources":[],"check_results":null}
 
   - run: tofu init -input=false -no-color -var-file=<set>
     in: <root>/reader
@@ -236,4 +241,4 @@ steps:
     in: <root>/reader
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
-      {"format_version":"1.2","terraform_version":"1.12.6","variables":{"host":{"value":"db"}},"planned_values":{"root_module":{"resources":[{"address":"terraform_data.host","mode":"managed","type":"terraform_data","name":"host","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":"db","triggers_replace":null},"sensitive_values":{}}]}},"resource_changes":[{"address":"terraform_data.host","mode":"managed","type":"terraform_data","name":"host","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":"db","triggers_replace":null},"after_unknown":{"id":true,"output":true},"before_sensitive":false,"after_sensitive":{}}}],"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.host","mode":"managed","type":"terraform_data","name":"host","provider_config_key":"terraform","expressions":{"input":{"references":["var.host"]}},"schema_version":0}],"variables":{"host":{"required":true}}}},"timestamp":"<time>","errored":false}
+      {"format_version":"1.2","terraform_version":"1.12.6","variables":{"host":{"value":"db"}},"planned_values":{"root_module":{"resources":[{"address":"terraform_data.host","mode":"managed","type":"terraform_data","name":"host","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":"db with q7z","triggers_replace":null},"sensitive_values":{}}]}},"resource_changes":[{"address":"terraform_data.host","mode":"managed","type":"terraform_data","name":"host","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":"db with q7z","triggers_replace":null},"after_unknown":{"id":true,"output":true},"before_sensitive":false,"after_sensitive":{}}}],"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.host","mode":"managed","type":"terraform_data","name":"host","provider_config_key":"terraform","expressions":{"input":{"references":["var.host"]}},"schema_version":0}],"variables":{"host":{"required":true}}}},"timestamp":"<time>","errored":false}
