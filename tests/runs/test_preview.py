@@ -270,3 +270,9 @@ def test_error_in_values_is_reported_and_leaves_no_raw_value(world: World, monke
     row = preview_stack(job, WEB)
     assert (row.state, row.has_values, row.changes[0].sides, len(reported)) == ("pending", True, None, 1)
     assert CANARY not in " ".join(row.notes)
+
+
+def test_hash_covers_the_further_changes_of_a_repair(world: World) -> None:
+    adapter = FakeAdapter(drifts={"web": DriftFound((DRIFT,), changes=(CREATE,))})
+    row = preview_stack(world.job(adapter, [WEB]), WEB, drift=True)
+    assert row.hash == diff_hash(Diff("web", (CREATE,), (DRIFT,)))
