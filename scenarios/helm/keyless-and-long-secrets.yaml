@@ -4,16 +4,15 @@ description: >-
   masker's index. The word `hide` must reach no row or log.
 example: helm-basic
 repository: octo-org/shop
-values: true
 showValues: [metadata.annotations.listed]
 showEnvironment: true
 stacks:
   - path: masked
     tool: helm
     options: {release: masked, namespace: shop, chart: ./}
-    set: {password: {env: PASSWORD, secret: true}, pin: {env: PIN, secret: true}}
-  - {path: unmasked, tool: helm, envFile: job.env, options: {release: unmasked, namespace: shop, chart: ./}}
-  - {path: unreadable, tool: helm, options: {release: unreadable, namespace: shop, chart: ./}, set: {password: {env: PASSWORD, secret: true}}}
+    set: {password: {env: PASSWORD, secret: true}}
+  - {path: unmasked, tool: helm, options: {release: unmasked, namespace: shop, chart: ./}}
+  - {path: unreadable, tool: helm, options: {release: unreadable, namespace: shop, chart: ./}}
   - {path: secrets, tool: helm, options: {release: secrets, namespace: shop, chart: ./}}
   - {path: telling, tool: helm, options: {release: telling, namespace: shop, chart: ./}}
 steps:
@@ -49,8 +48,7 @@ steps:
   - {edit: masked/templates/objects.yaml, old: first, new: 'with-{{ .Values.password }}'}
   - {edit: masked/templates/objects.yaml, old: old, new: new}
 
-  # The hash keeps this stack's values. A string that is removed may have moved into the env file.
-  - {write: job.env, text: ''}
+  # The hash keeps this stack's values.
   - {write: unmasked/Chart.yaml, text: '{apiVersion: v2, name: unmasked, version: 1.0.0}'}
   - write: unmasked/templates/objects.yaml
     text: |
@@ -69,16 +67,14 @@ steps:
   - {edit: unmasked/templates/objects.yaml, old: old, new: new}
   - {edit: unmasked/templates/objects.yaml, old: ', removed: hide-removed', new: ''}
 
-  # The account can read neither the key nor the uid of the object that is deleted. The stack has a secret that its chart
-  # does not use, so a string that is removed is hidden.
+  # The account can read neither the key nor the uid of the object that is deleted.
   - {write: unreadable/Chart.yaml, text: '{apiVersion: v2, name: unreadable, version: 1.0.0}'}
-  - {write: unreadable/templates/kept.yaml, text: '{apiVersion: v1, kind: ServiceAccount, metadata: {name: kept, annotations: {kept: a, removed: hide-removed}}}'}
+  - {write: unreadable/templates/kept.yaml, text: '{apiVersion: v1, kind: ServiceAccount, metadata: {name: kept}}'}
   - {write: unreadable/templates/deleted.yaml, text: '{apiVersion: v1, kind: ConfigMap, metadata: {name: deleted}}'}
   - outside: [helm, install, unreadable, ./unreadable, --namespace=shop]
-  - {edit: unreadable/templates/kept.yaml, old: ', removed: hide-removed', new: ''}
   - remove: unreadable/templates/deleted.yaml
 
-  # This chart has the secrets that the next one prints, and a copy of the first stack's short secret.
+  # This chart has the secrets that the next one prints.
   - {write: secrets/Chart.yaml, text: '{apiVersion: v2, name: secrets, version: 1.0.0}'}
   - write: secrets/templates/objects.yaml
     text: |
@@ -86,10 +82,6 @@ steps:
       kind: Secret
       metadata: {name: front-store}
       stringData: {long: {{ repeat 4097 "c" }}, next-line: "hide\xE9\Nit"}
-      ---
-      apiVersion: v1
-      kind: ServiceAccount
-      metadata: {name: copies, annotations: {short: is q7z}}
   - write: secrets/values.yaml
     text: |
       word: front
@@ -109,7 +101,7 @@ steps:
       )) }}
   - outside: [kubectl, delete, serviceaccount, drifts, --namespace=shop]
   - preview: recorded
-    environment: &job {HELM_KUBEASUSER: no-key, PASSWORD: hide-password, PIN: ' q7z '}
+    environment: &job {HELM_KUBEASUSER: no-key, PASSWORD: hide-password}
   # The account may not patch this stack's objects. The row of a check that fails must get no hash.
   - {drift: recorded, name: may-not-patch, stack: masked, environment: *job}
   - {drift: recorded, stack: unmasked, environment: {HELM_KUBEASUSER: no-key}}
@@ -117,7 +109,7 @@ steps:
   - deploy: recorded
     stack: masked
     hash: "00cd91e33087442f"  # of the preview
-    environment: {PASSWORD: hide-password, PIN: ' q7z ', HOME: home}
+    environment: {PASSWORD: hide-password, HOME: home}
   # A take shows no values, so a hash that includes one can't be approved.
   - {edit: unmasked/templates/objects.yaml, old: 'listed: new', new: 'listed: old'}
   - deploy: recorded

@@ -45,8 +45,9 @@ steps:
   - write: sluiceway.yaml
     text: |
       stacks:
-        - {path: source, tool: opentofu, options: {localState: true}}
+        - {path: source, tool: opentofu, envFile: job.env, options: {localState: true}}
         - {path: reader, tool: opentofu, options: {localState: true}, set: {host: {stack: source, output: host}}}
+  - {write: job.env, text: ''}
   - {write: source/main.tf, text: 'output "host" { value = "db" }'}
   - write: reader/main.tf
     text: |
@@ -60,8 +61,14 @@ steps:
   - write: source/pin.tf
     text: |
       output "pin" {
-        value     = "q7z"
+        value     = " q7z "
         sensitive = true
       }
   - {deploy: arranged, stack: source}
   - {preview: recorded, stack: reader}
+  # A string that is removed may have moved into the stack's env file.
+  - {write: source/removed.tf, text: 'resource "terraform_data" "a" { input = { kept = 1, removed = "hide-removed" } }'}
+  - remove: source/pin.tf
+  - {deploy: arranged, stack: source}
+  - {edit: source/removed.tf, old: ', removed = "hide-removed"', new: ''}
+  - {preview: recorded, name: env-file, stack: source}

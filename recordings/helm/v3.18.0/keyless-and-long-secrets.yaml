@@ -4,8 +4,8 @@ description: An account without the cluster's key previews rows that show values
 repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
-digest: sha256:e056befc73e81acf352cf02566453b69b10ea17025ab6adea94bd3ed855f0827
-scenario_digest: sha256:b5d06db51a60a54be9b5a12b2f6a51e6
+digest: sha256:6d00fbd27f61835ae94948049a89c963e80611cd57fd0eaf952f9ac7986a31bd
+scenario_digest: sha256:b2ebacaf15337b16fa02ad92bf99c974
 steps:
 - preview: preview
   files:
@@ -234,7 +234,6 @@ steps:
       banner: CANARY-worker-banner
       queue:
         length: 10
-    job.env: ''
     masked/Chart.yaml: |-
       {apiVersion: v2, name: masked, version: 1.0.0}
     masked/templates/objects.yaml: |
@@ -252,10 +251,6 @@ steps:
       kind: Secret
       metadata: {name: front-store}
       stringData: {long: {{ repeat 4097 "c" }}, next-line: "hide\xE9\Nit"}
-      ---
-      apiVersion: v1
-      kind: ServiceAccount
-      metadata: {name: copies, annotations: {short: is q7z}}
     secrets/values.yaml: |
       word: front
       endsWithAName: xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx-in-front-store
@@ -271,12 +266,8 @@ steps:
           password:
             env: PASSWORD
             secret: true
-          pin:
-            env: PIN
-            secret: true
       - path: unmasked
         tool: helm
-        envFile: job.env
         options:
           release: unmasked
           namespace: shop
@@ -287,10 +278,6 @@ steps:
           release: unreadable
           namespace: shop
           chart: ./
-        set:
-          password:
-            env: PASSWORD
-            secret: true
       - path: secrets
         tool: helm
         options:
@@ -332,7 +319,7 @@ steps:
     unreadable/Chart.yaml: |-
       {apiVersion: v2, name: unreadable, version: 1.0.0}
     unreadable/templates/kept.yaml: |-
-      {apiVersion: v1, kind: ServiceAccount, metadata: {name: kept, annotations: {kept: a}}}
+      {apiVersion: v1, kind: ServiceAccount, metadata: {name: kept}}
   commands:
   - run: helm version '--template={{.Version}}'
     stdout: &version |-
@@ -384,7 +371,7 @@ steps:
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-26>
+      LAST DEPLOYED: <time-step-24>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -418,11 +405,6 @@ steps:
       ---
       # Source: secrets/templates/objects.yaml
       apiVersion: v1
-      kind: ServiceAccount
-      metadata: {name: copies, annotations: {short: is q7z}}
-      ---
-      # Source: secrets/templates/objects.yaml
-      apiVersion: v1
       kind: Secret
       metadata: {name: front-store}
       stringData: {long: ccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc, next-line: "hide\xE9\Nit"}
@@ -430,19 +412,20 @@ steps:
     in: <root>/secrets
     env: {TMPDIR: <tmp>}
     exit: 1
-    stderr: *install
+    stderr: &install-2 |
+      Error: INSTALLATION FAILED: template: live/templates/live.yaml:30:7: executing "live/templates/live.yaml" at <include "one" (set $all "number" 1)>: error calling include: template: live/templates/live.yaml:5:13: executing "one" at <lookup (index $name 0) (index $name 1) (index $name 2) (index $name 3)>: error calling lookup: configmaps "kube-root-ca.crt" is forbidden: User "no-key" cannot get resource "configmaps" in API group "" in the namespace "shop"
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
     in: <root>/secrets
     env: {TMPDIR: <tmp>}
     exit: 1
     stderr: |
-      Error: INSTALLATION FAILED: template: live/templates/live.yaml:31:7: executing "live/templates/live.yaml" at <include "one" (set $all "number" 2)>: error calling include: template: live/templates/live.yaml:5:13: executing "one" at <lookup (index $name 0) (index $name 1) (index $name 2) (index $name 3)>: error calling lookup: configmaps "kube-root-ca.crt" is forbidden: User "no-key" cannot get resource "configmaps" in API group "" in the namespace "default"
+      Error: INSTALLATION FAILED: template: live/templates/live.yaml:30:7: executing "live/templates/live.yaml" at <include "one" (set $all "number" 1)>: error calling include: template: live/templates/live.yaml:5:13: executing "one" at <lookup (index $name 0) (index $name 1) (index $name 2) (index $name 3)>: error calling lookup: configmaps "kube-root-ca.crt" is forbidden: User "no-key" cannot get resource "configmaps" in API group "" in the namespace "default"
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
     in: <root>/secrets
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-26>
+      LAST DEPLOYED: <time-step-24>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -454,7 +437,6 @@ steps:
       metadata: {name: live, annotations: {helm.sh/hook: test}}
       data:
         found: |
-          {"name":["v1","ServiceAccount","shop","copies"],"object":{}}
           {"name":["v1","Secret","shop","front-store"],"object":{}}
       MANIFEST:
 
@@ -530,14 +512,14 @@ steps:
     in: <root>/unmasked
     env: {TMPDIR: <tmp>}
     exit: 1
-    stderr: &install-2 |
+    stderr: &install-3 |
       Error: INSTALLATION FAILED: template: live/templates/live.yaml:32:7: executing "live/templates/live.yaml" at <include "one" (set $all "number" 3)>: error calling include: template: live/templates/live.yaml:5:13: executing "one" at <lookup (index $name 0) (index $name 1) (index $name 2) (index $name 3)>: error calling lookup: configmaps "kube-root-ca.crt" is forbidden: User "no-key" cannot get resource "configmaps" in API group "" in the namespace "shop"
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
     in: <root>/unmasked
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-26>
+      LAST DEPLOYED: <time-step-24>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -549,9 +531,9 @@ steps:
       metadata: {name: live, annotations: {helm.sh/hook: test}}
       data:
         found: |
-          {"name":["v1","ServiceAccount","shop","plain"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"old","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-11>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-11>"}],"name":"plain","namespace":"shop","uid":"<uid-3>"}}}
+          {"name":["v1","ServiceAccount","shop","plain"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"old","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-10>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-10>"}],"name":"plain","namespace":"shop","uid":"<uid-3>"}}}
           {"name":["v1","ServiceAccount","shop","drifts"],"object":{}}
-          {"name":["v1","ServiceAccount","shop","loses-a-string"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"kept":"a","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop","removed":"hide-removed"},"creationTimestamp":"<time-step-11>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:kept":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{},"f:removed":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-11>"}],"name":"loses-a-string","namespace":"shop","uid":"<uid-4>"}}}
+          {"name":["v1","ServiceAccount","shop","loses-a-string"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"kept":"a","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop","removed":"hide-removed"},"creationTimestamp":"<time-step-10>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:kept":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{},"f:removed":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-10>"}],"name":"loses-a-string","namespace":"shop","uid":"<uid-4>"}}}
           {"name":["v1","Secret","shop","sh.helm.release.v1.unmasked.v2"],"object":{}}
       MANIFEST:
 
@@ -567,18 +549,18 @@ steps:
       ---
       ---
       # Source: unreadable/templates/kept.yaml
-      {apiVersion: v1, kind: ServiceAccount, metadata: {name: kept, annotations: {kept: a, removed: hide-removed}}}
+      {apiVersion: v1, kind: ServiceAccount, metadata: {name: kept}}
       ---
       # Source: unreadable/templates/deleted.yaml
       {apiVersion: v1, kind: ConfigMap, metadata: {name: deleted}}
 
-  - run: helm template unreadable ./ --namespace=shop --is-upgrade --validate --dry-run=server --values=<tmp>/set.yaml
+  - run: helm template unreadable ./ --namespace=shop --is-upgrade --validate --dry-run=server
     in: <root>/unreadable
     env: {TMPDIR: <tmp>}
     stdout: |
       ---
       # Source: unreadable/templates/kept.yaml
-      {apiVersion: v1, kind: ServiceAccount, metadata: {name: kept, annotations: {kept: a}}}
+      {apiVersion: v1, kind: ServiceAccount, metadata: {name: kept}}
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
     in: <root>/unreadable
     env: {TMPDIR: <tmp>}
@@ -589,14 +571,13 @@ steps:
     in: <root>/unreadable
     env: {TMPDIR: <tmp>}
     exit: 1
-    stderr: |
-      Error: INSTALLATION FAILED: template: live/templates/live.yaml:30:7: executing "live/templates/live.yaml" at <include "one" (set $all "number" 1)>: error calling include: template: live/templates/live.yaml:5:13: executing "one" at <lookup (index $name 0) (index $name 1) (index $name 2) (index $name 3)>: error calling lookup: configmaps "kube-root-ca.crt" is forbidden: User "no-key" cannot get resource "configmaps" in API group "" in the namespace "shop"
+    stderr: *install-2
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
     in: <root>/unreadable
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-26>
+      LAST DEPLOYED: <time-step-24>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -608,7 +589,7 @@ steps:
       metadata: {name: live, annotations: {helm.sh/hook: test}}
       data:
         found: |
-          {"name":["v1","ServiceAccount","shop","kept"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"kept":"a","meta.helm.sh/release-name":"unreadable","meta.helm.sh/release-namespace":"shop","removed":"hide-removed"},"creationTimestamp":"<time-step-17>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:kept":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{},"f:removed":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-17>"}],"name":"kept","namespace":"shop","uid":"<uid-5>"}}}
+          {"name":["v1","ServiceAccount","shop","kept"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"meta.helm.sh/release-name":"unreadable","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-16>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-16>"}],"name":"kept","namespace":"shop","uid":"<uid-5>"}}}
           {"name":["v1","Secret","shop","sh.helm.release.v1.unreadable.v2"],"object":{}}
       MANIFEST:
 
@@ -688,7 +669,7 @@ steps:
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-27>
+      LAST DEPLOYED: <time-step-25>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -786,13 +767,13 @@ steps:
     in: <root>/unmasked
     env: {TMPDIR: <tmp>}
     exit: 1
-    stderr: *install-2
+    stderr: *install-3
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
     in: <root>/unmasked
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-28>
+      LAST DEPLOYED: <time-step-26>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -804,9 +785,9 @@ steps:
       metadata: {name: live, annotations: {helm.sh/hook: test}}
       data:
         found: |
-          {"name":["v1","ServiceAccount","shop","plain"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"old","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-11>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-11>"}],"name":"plain","namespace":"shop","uid":"<uid-3>"}}}
+          {"name":["v1","ServiceAccount","shop","plain"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"old","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-10>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-10>"}],"name":"plain","namespace":"shop","uid":"<uid-3>"}}}
           {"name":["v1","ServiceAccount","shop","drifts"],"object":{}}
-          {"name":["v1","ServiceAccount","shop","loses-a-string"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"kept":"a","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop","removed":"hide-removed"},"creationTimestamp":"<time-step-11>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:kept":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{},"f:removed":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-11>"}],"name":"loses-a-string","namespace":"shop","uid":"<uid-4>"}}}
+          {"name":["v1","ServiceAccount","shop","loses-a-string"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"kept":"a","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop","removed":"hide-removed"},"creationTimestamp":"<time-step-10>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:kept":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{},"f:removed":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-10>"}],"name":"loses-a-string","namespace":"shop","uid":"<uid-4>"}}}
           {"name":["v1","Secret","shop","sh.helm.release.v1.unmasked.v2"],"object":{}}
       MANIFEST:
 
@@ -969,7 +950,7 @@ steps:
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-29>
+      LAST DEPLOYED: <time-step-27>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -1001,7 +982,7 @@ steps:
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-29>
+      LAST DEPLOYED: <time-step-27>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -1028,7 +1009,7 @@ steps:
     stdout: |
       Release "masked" has been upgraded. Happy Helming!
       NAME: masked
-      LAST DEPLOYED: <time-step-29>
+      LAST DEPLOYED: <time-step-27>
       NAMESPACE: shop
       STATUS: deployed
       REVISION: 2
@@ -1037,13 +1018,13 @@ steps:
     in: <root>/masked
     env: {TMPDIR: <tmp>}
     stdout: |
-      [{"revision":1,"updated":"<time-step-5>","status":"superseded","chart":"masked-1.0.0","app_version":"","description":"Install complete"},{"revision":2,"updated":"<time-step-29>","status":"deployed","chart":"masked-1.0.0","app_version":"","description":"Upgrade complete"}]
+      [{"revision":1,"updated":"<time-step-5>","status":"superseded","chart":"masked-1.0.0","app_version":"","description":"Install complete"},{"revision":2,"updated":"<time-step-27>","status":"deployed","chart":"masked-1.0.0","app_version":"","description":"Upgrade complete"}]
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
     in: <root>/masked
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-29>
+      LAST DEPLOYED: <time-step-27>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -1055,8 +1036,8 @@ steps:
       metadata: {name: live, annotations: {helm.sh/hook: test}}
       data:
         found: |
-          {"name":["v1","ServiceAccount","shop","with-secret"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"with-hide-password","meta.helm.sh/release-name":"masked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-5>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-29>"}],"name":"with-secret","namespace":"shop","uid":"<uid-1>"}}}
-          {"name":["v1","ServiceAccount","shop","without-secret"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"new","meta.helm.sh/release-name":"masked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-5>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-29>"}],"name":"without-secret","namespace":"shop","uid":"<uid-2>"}}}
+          {"name":["v1","ServiceAccount","shop","with-secret"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"with-hide-password","meta.helm.sh/release-name":"masked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-5>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-27>"}],"name":"with-secret","namespace":"shop","uid":"<uid-1>"}}}
+          {"name":["v1","ServiceAccount","shop","without-secret"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"new","meta.helm.sh/release-name":"masked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-5>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-27>"}],"name":"without-secret","namespace":"shop","uid":"<uid-2>"}}}
           {"name":["v1","ConfigMap","shop","kube-root-ca.crt"],"object":{"apiVersion":"v1","data":{"ca.crt":"<certificate-1>"},"kind":"ConfigMap","metadata":{"annotations":{"kubernetes.io/description":"Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."},"creationTimestamp":"<time-step-0>","managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:ca.crt":{}},"f:metadata":{"f:annotations":{".":{},"f:kubernetes.io/description":{}}}},"manager":"kube-controller-manager","operation":"Update","time":"<time-step-0>"}],"name":"kube-root-ca.crt","namespace":"shop","uid":"<uid-6>"}}}
       MANIFEST:
 
@@ -1109,7 +1090,7 @@ steps:
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-31>
+      LAST DEPLOYED: <time-step-29>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -1121,9 +1102,9 @@ steps:
       metadata: {name: live, annotations: {helm.sh/hook: test}}
       data:
         found: |
-          {"name":["v1","ServiceAccount","shop","plain"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"old","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-11>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-11>"}],"name":"plain","namespace":"shop","uid":"<uid-3>"}}}
+          {"name":["v1","ServiceAccount","shop","plain"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"old","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-10>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-10>"}],"name":"plain","namespace":"shop","uid":"<uid-3>"}}}
           {"name":["v1","ServiceAccount","shop","drifts"],"object":{}}
-          {"name":["v1","ServiceAccount","shop","loses-a-string"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"kept":"a","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop","removed":"hide-removed"},"creationTimestamp":"<time-step-11>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:kept":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{},"f:removed":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-11>"}],"name":"loses-a-string","namespace":"shop","uid":"<uid-4>"}}}
+          {"name":["v1","ServiceAccount","shop","loses-a-string"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"kept":"a","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop","removed":"hide-removed"},"creationTimestamp":"<time-step-10>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:kept":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{},"f:removed":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-10>"}],"name":"loses-a-string","namespace":"shop","uid":"<uid-4>"}}}
           {"name":["v1","ConfigMap","shop","kube-root-ca.crt"],"object":{"apiVersion":"v1","data":{"ca.crt":"<certificate-1>"},"kind":"ConfigMap","metadata":{"annotations":{"kubernetes.io/description":"Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."},"creationTimestamp":"<time-step-0>","managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:ca.crt":{}},"f:metadata":{"f:annotations":{".":{},"f:kubernetes.io/description":{}}}},"manager":"kube-controller-manager","operation":"Update","time":"<time-step-0>"}],"name":"kube-root-ca.crt","namespace":"shop","uid":"<uid-6>"}}}
           {"name":["v1","Secret","shop","sh.helm.release.v1.unmasked.v2"],"object":{}}
       MANIFEST:
@@ -1223,13 +1204,13 @@ steps:
     in: <root>/unmasked
     env: {TMPDIR: <tmp>}
     stdout: |
-      [{"revision":1,"updated":"<time-step-11>","status":"deployed","chart":"unmasked-1.0.0","app_version":"","description":"Install complete"}]
+      [{"revision":1,"updated":"<time-step-10>","status":"deployed","chart":"unmasked-1.0.0","app_version":"","description":"Install complete"}]
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
     in: <root>/unmasked
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-31>
+      LAST DEPLOYED: <time-step-29>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -1241,9 +1222,9 @@ steps:
       metadata: {name: live, annotations: {helm.sh/hook: test}}
       data:
         found: |
-          {"name":["v1","ServiceAccount","shop","plain"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"old","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-11>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-11>"}],"name":"plain","namespace":"shop","uid":"<uid-3>"}}}
+          {"name":["v1","ServiceAccount","shop","plain"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"old","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-10>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-10>"}],"name":"plain","namespace":"shop","uid":"<uid-3>"}}}
           {"name":["v1","ServiceAccount","shop","drifts"],"object":{}}
-          {"name":["v1","ServiceAccount","shop","loses-a-string"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"kept":"a","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop","removed":"hide-removed"},"creationTimestamp":"<time-step-11>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:kept":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{},"f:removed":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-11>"}],"name":"loses-a-string","namespace":"shop","uid":"<uid-4>"}}}
+          {"name":["v1","ServiceAccount","shop","loses-a-string"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"kept":"a","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop","removed":"hide-removed"},"creationTimestamp":"<time-step-10>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:kept":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{},"f:removed":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-10>"}],"name":"loses-a-string","namespace":"shop","uid":"<uid-4>"}}}
           {"name":["v1","ConfigMap","shop","kube-root-ca.crt"],"object":{"apiVersion":"v1","data":{"ca.crt":"<certificate-1>"},"kind":"ConfigMap","metadata":{"annotations":{"kubernetes.io/description":"Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."},"creationTimestamp":"<time-step-0>","managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:ca.crt":{}},"f:metadata":{"f:annotations":{".":{},"f:kubernetes.io/description":{}}}},"manager":"kube-controller-manager","operation":"Update","time":"<time-step-0>"}],"name":"kube-root-ca.crt","namespace":"shop","uid":"<uid-6>"}}}
       MANIFEST:
 
@@ -1257,7 +1238,7 @@ steps:
     stdout: |
       Release "unmasked" has been upgraded. Happy Helming!
       NAME: unmasked
-      LAST DEPLOYED: <time-step-31>
+      LAST DEPLOYED: <time-step-29>
       NAMESPACE: shop
       STATUS: deployed
       REVISION: 2
@@ -1266,13 +1247,13 @@ steps:
     in: <root>/unmasked
     env: {TMPDIR: <tmp>}
     stdout: |
-      [{"revision":1,"updated":"<time-step-11>","status":"superseded","chart":"unmasked-1.0.0","app_version":"","description":"Install complete"},{"revision":2,"updated":"<time-step-31>","status":"deployed","chart":"unmasked-1.0.0","app_version":"","description":"Upgrade complete"}]
+      [{"revision":1,"updated":"<time-step-10>","status":"superseded","chart":"unmasked-1.0.0","app_version":"","description":"Install complete"},{"revision":2,"updated":"<time-step-29>","status":"deployed","chart":"unmasked-1.0.0","app_version":"","description":"Upgrade complete"}]
   - run: helm install sluiceway-live <tmp>/live --namespace=shop --dry-run=server --disable-openapi-validation
     in: <root>/unmasked
     env: {TMPDIR: <tmp>}
     stdout: |+
       NAME: sluiceway-live
-      LAST DEPLOYED: <time-step-31>
+      LAST DEPLOYED: <time-step-29>
       NAMESPACE: shop
       STATUS: pending-install
       REVISION: 1
@@ -1284,9 +1265,9 @@ steps:
       metadata: {name: live, annotations: {helm.sh/hook: test}}
       data:
         found: |
-          {"name":["v1","ServiceAccount","shop","plain"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"old","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-11>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-11>"}],"name":"plain","namespace":"shop","uid":"<uid-3>"}}}
-          {"name":["v1","ServiceAccount","shop","drifts"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-31>","labels":{"app.kubernetes.io/managed-by":"Helm","by":"code"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{},"f:by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-31>"}],"name":"drifts","namespace":"shop","uid":"<uid-7>"}}}
-          {"name":["v1","ServiceAccount","shop","loses-a-string"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"kept":"a","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-11>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:kept":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-11>"}],"name":"loses-a-string","namespace":"shop","uid":"<uid-4>"}}}
+          {"name":["v1","ServiceAccount","shop","plain"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"listed":"old","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-10>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:listed":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-10>"}],"name":"plain","namespace":"shop","uid":"<uid-3>"}}}
+          {"name":["v1","ServiceAccount","shop","drifts"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-29>","labels":{"app.kubernetes.io/managed-by":"Helm","by":"code"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{},"f:by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-29>"}],"name":"drifts","namespace":"shop","uid":"<uid-7>"}}}
+          {"name":["v1","ServiceAccount","shop","loses-a-string"],"object":{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"annotations":{"kept":"a","meta.helm.sh/release-name":"unmasked","meta.helm.sh/release-namespace":"shop"},"creationTimestamp":"<time-step-10>","labels":{"app.kubernetes.io/managed-by":"Helm"},"managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:annotations":{".":{},"f:kept":{},"f:meta.helm.sh/release-name":{},"f:meta.helm.sh/release-namespace":{}},"f:labels":{".":{},"f:app.kubernetes.io/managed-by":{}}}},"manager":"helm","operation":"Update","time":"<time-step-10>"}],"name":"loses-a-string","namespace":"shop","uid":"<uid-4>"}}}
           {"name":["v1","ConfigMap","shop","kube-root-ca.crt"],"object":{"apiVersion":"v1","data":{"ca.crt":"<certificate-1>"},"kind":"ConfigMap","metadata":{"annotations":{"kubernetes.io/description":"Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters."},"creationTimestamp":"<time-step-0>","managedFields":[{"apiVersion":"v1","fieldsType":"FieldsV1","fieldsV1":{"f:data":{".":{},"f:ca.crt":{}},"f:metadata":{"f:annotations":{".":{},"f:kubernetes.io/description":{}}}},"manager":"kube-controller-manager","operation":"Update","time":"<time-step-0>"}],"name":"kube-root-ca.crt","namespace":"shop","uid":"<uid-6>"}}}
       MANIFEST:
 

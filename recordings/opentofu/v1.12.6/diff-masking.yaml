@@ -4,8 +4,8 @@ description: The tool's diff prints a string of many lines, with secrets that co
 repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
-digest: sha256:af257a0f13429eb32bfbb00c6b9fedc9902bff8780e99c6dc69f40053e2b549b
-scenario_digest: sha256:6146af2725ce5c25fd209ee99e781a79
+digest: sha256:637328efe037464fc23e33301623990171085a6e94a6f045bec84bdf07795b40
+scenario_digest: sha256:057062efcd10446c64f6eaefbd900ff1
 steps:
 - diff: diff
   files:
@@ -159,12 +159,13 @@ steps:
 
 - deploy: deploy
   files:
+    job.env: ''
     reader/main.tf: |
       variable "host" {}
       resource "terraform_data" "host" { input = "${var.host} with q7z" }
     sluiceway.yaml: |
       stacks:
-        - {path: source, tool: opentofu, options: {localState: true}}
+        - {path: source, tool: opentofu, envFile: job.env, options: {localState: true}}
         - {path: reader, tool: opentofu, options: {localState: true}, set: {host: {stack: source, output: host}}}
     source/main.tf: |-
       output "host" { value = "db" }
@@ -205,7 +206,7 @@ steps:
   files:
     source/pin.tf: |
       output "pin" {
-        value     = "q7z"
+        value     = " q7z "
         sensitive = true
       }
   commands:
@@ -220,7 +221,7 @@ steps:
     in: <root>/source
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |+
-      {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-1>","outputs":{"host":{"value":"db","type":"string"},"pin":{"value":"q7z","type":"string","sensitive":true}},"resources":[],"check_results":null}
+      {"version":4,"terraform_version":"1.12.6","serial":1,"lineage":"<id-1>","outputs":{"host":{"value":"db","type":"string"},"pin":{"value":" q7z ","type":"string","sensitive":true}},"resources":[],"check_results":null}
 
   - run: tofu init -input=false -no-color -var-file=<set>
     in: <root>/reader
@@ -242,3 +243,39 @@ steps:
     env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
     stdout: |
       {"format_version":"1.2","terraform_version":"1.12.6","variables":{"host":{"value":"db"}},"planned_values":{"root_module":{"resources":[{"address":"terraform_data.host","mode":"managed","type":"terraform_data","name":"host","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"input":"db with q7z","triggers_replace":null},"sensitive_values":{}}]}},"resource_changes":[{"address":"terraform_data.host","mode":"managed","type":"terraform_data","name":"host","provider_name":"terraform.io/builtin/terraform","change":{"actions":["create"],"before":null,"after":{"input":"db with q7z","triggers_replace":null},"after_unknown":{"id":true,"output":true},"before_sensitive":false,"after_sensitive":{}}}],"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"resources":[{"address":"terraform_data.host","mode":"managed","type":"terraform_data","name":"host","provider_config_key":"terraform","expressions":{"input":{"references":["var.host"]}},"schema_version":0}],"variables":{"host":{"required":true}}}},"timestamp":"<time>","errored":false}
+- preview: env-file
+  files:
+    source/pin.tf: null
+    source/removed.tf: |-
+      resource "terraform_data" "a" { input = { kept = 1 } }
+  commands:
+  - run: tofu version -json
+    env: {CHECKPOINT_DISABLE: '1', TF_IN_AUTOMATION: '1'}
+    stdout: *version
+  - run: tofu init -input=false -no-color
+    in: <root>/source
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: *init
+  - run: tofu plan -input=false -no-color -json -refresh=false -lock=false -out=<plan>
+    in: <root>/source
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.a: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.a","module":"","resource":"terraform_data.a","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"a","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 1","@module":"tofu.ui","@timestamp":"<time>","outputs":{"host":{"sensitive":false,"action":"noop"}},"type":"outputs"}
+  - run: tofu plan -input=false -no-color -json -lock=false -out=<plan-refreshed>
+    in: <root>/source
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"@level":"info","@message":"OpenTofu 1.12.6","@module":"tofu.ui","@timestamp":"<time>","tofu":"1.12.6","type":"version","ui":"1.2"}
+      {"@level":"info","@message":"terraform_data.a: Refreshing state... [id=<id-2>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.a","module":"","resource":"terraform_data.a","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"a","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_start"}
+      {"@level":"info","@message":"terraform_data.a: Refresh complete [id=<id-2>]","@module":"tofu.ui","@timestamp":"<time>","hook":{"resource":{"addr":"terraform_data.a","module":"","resource":"terraform_data.a","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"a","resource_key":null},"id_key":"id","id_value":"<id-2>"},"type":"refresh_complete"}
+      {"@level":"info","@message":"terraform_data.a: Plan to update","@module":"tofu.ui","@timestamp":"<time>","change":{"resource":{"addr":"terraform_data.a","module":"","resource":"terraform_data.a","implied_provider":"terraform","resource_type":"terraform_data","resource_name":"a","resource_key":null},"action":"update"},"type":"planned_change"}
+      {"@level":"info","@message":"Plan: 0 to add, 1 to change, 0 to destroy.","@module":"tofu.ui","@timestamp":"<time>","changes":{"add":0,"change":1,"import":0,"remove":0,"forget":0,"operation":"plan"},"type":"change_summary"}
+      {"@level":"info","@message":"Outputs: 1","@module":"tofu.ui","@timestamp":"<time>","outputs":{"host":{"sensitive":false,"action":"noop"}},"type":"outputs"}
+  - run: tofu show -json <plan-refreshed>
+    in: <root>/source
+    env: {CHECKPOINT_DISABLE: '1', TF_DATA_DIR: <data>, TF_IN_AUTOMATION: '1'}
+    stdout: |
+      {"format_version":"1.2","terraform_version":"1.12.6","planned_values":{"outputs":{"host":{"sensitive":false,"type":"string","value":"db"}},"root_module":{"resources":[{"address":"terraform_data.a","mode":"managed","type":"terraform_data","name":"a","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-2>","input":{"kept":1},"triggers_replace":null},"sensitive_values":{"input":{},"output":{}}}]}},"resource_changes":[{"address":"terraform_data.a","mode":"managed","type":"terraform_data","name":"a","provider_name":"terraform.io/builtin/terraform","change":{"actions":["update"],"before":{"id":"<id-2>","input":{"kept":1,"removed":"hide-removed"},"output":{"kept":1,"removed":"hide-removed"},"triggers_replace":null},"after":{"id":"<id-2>","input":{"kept":1},"triggers_replace":null},"after_unknown":{"input":{},"output":true},"before_sensitive":{"input":{},"output":{}},"after_sensitive":{"input":{},"output":{}}}}],"output_changes":{"host":{"actions":["no-op"],"before":"db","after":"db","after_unknown":false,"before_sensitive":false,"after_sensitive":false}},"prior_state":{"format_version":"1.0","terraform_version":"1.12.6","values":{"outputs":{"host":{"sensitive":false,"value":"db","type":"string"}},"root_module":{"resources":[{"address":"terraform_data.a","mode":"managed","type":"terraform_data","name":"a","provider_name":"terraform.io/builtin/terraform","schema_version":0,"values":{"id":"<id-2>","input":{"kept":1,"removed":"hide-removed"},"output":{"kept":1,"removed":"hide-removed"},"triggers_replace":null},"sensitive_values":{"input":{},"output":{}}}]}}},"configuration":{"provider_config":{"terraform":{"name":"terraform","full_name":"terraform.io/builtin/terraform"}},"root_module":{"outputs":{"host":{"expression":{"constant_value":"db"}}},"resources":[{"address":"terraform_data.a","mode":"managed","type":"terraform_data","name":"a","provider_config_key":"terraform","expressions":{"input":{"constant_value":{"kept":1}}},"schema_version":0}]}},"timestamp":"<time>","errored":false}
