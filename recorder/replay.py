@@ -282,6 +282,7 @@ class _StepRun:
             runner_factory=self._open_runner,
             scratch=scratch,
             on_output=self._collect_output,
+            skips_pauses=True,
         )
 
     def collect_internals(self, *, with_environment: bool) -> None:

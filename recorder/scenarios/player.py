@@ -78,6 +78,8 @@ class Player(Host):
     shows_all_values: bool = False
     wants_values: bool = False
     """Play as with ``--values``."""
+    skips_pauses: bool = False
+    """Set it if the runners answer from a recording."""
     old_format: bool = False
     """Play as for a snapshot of format 1: no shown values, no masking in rows, no environment."""
 
@@ -136,6 +138,7 @@ class Player(Host):
             scanning=step.parallel and step.action in ("preview", "drift"),
             wait=step.wait,
             wants_values=self.wants_values,
+            skips_pauses=self.skips_pauses,
         )
         if self.old_format:
             return job

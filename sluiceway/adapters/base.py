@@ -124,6 +124,8 @@ class Workplace:
     """
     job_cache: dict[object, Any] = field(default_factory=dict, repr=False, compare=False)
     """A cache for all stacks of the job, whatever their environment."""
+    skips_pauses: bool = False
+    """Whether a wait may poll again at once, because a recording answers its commands."""
 
     @property
     def directory(self) -> Path:

@@ -73,6 +73,7 @@ class Job:
     wait: bool | None = None
     scanning: bool = False
     wants_values: bool = False
+    skips_pauses: bool = False
     concurrency: int = 1
     """How many stacks are previewed concurrently."""
     requests: int = 1
@@ -180,6 +181,7 @@ class Job:
                 wait=self.wait,
                 scanning=self.scanning,
                 wants_values=self.wants_values,
+                skips_pauses=self.skips_pauses,
                 wants_facts=bool(stack.rules.protect or stack.rules.auto_deploy),
                 settings=settings,
                 outputs_of=self._read_outputs_if_supported,

@@ -7,6 +7,7 @@ import socket
 import subprocess
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -20,6 +21,7 @@ from recorder.stack_snapshot import MARKER
 from recorder.versions import server_minor, versions
 from sluiceway.model.rows import Row
 from sluiceway.model.value_lines import without_values
+from sluiceway.recordings.reading import read_files
 from sluiceway.reports.html import rows_html
 from sluiceway.reports.json import rows_document, to_json
 from sluiceway.reports.junit import rows_junit
@@ -149,6 +151,11 @@ def volatile_lines(texts: Iterable[str]) -> set[str]:
     return {LINE.match(lines, start)[0] for start in starts}
 
 
+@cache
+def example_text(name: str) -> str:
+    return b"\n".join(read_files(HOME / "examples" / name).values()).decode("utf-8", "replace")
+
+
 def test_recording_rules_are_valid_and_the_tools_own(tool: str) -> None:
     assert (load_rules(tool) is DEFAULT_RULES) == (tool in ("helm", "kubectl"))
 
@@ -162,6 +169,7 @@ def test_recordings_contain_nothing_volatile(played, tool: str) -> None:
         recording = replayed.recording
         files = b"\n".join(data for step in recording.steps for data in step.files.values()).decode("utf-8", "replace")
         files += scenario.file.read_text(encoding="utf-8")  # an outside step may state a time too
+        files += example_text(scenario.example)  # and so may a file that a step has removed
         asked = repr([command.invocation for step in recording.steps for command in step.commands])
         for place, text in [("commands", asked), *((place, data.decode()) for place, data in recording.outputs())]:
             texts.setdefault(text, []).append((recording.path, place, files + constants))

@@ -33,7 +33,10 @@ _JOB_STILL_RUNS = (
 
 def start_deadline(client: HelmClient) -> Deadline:
     """Allow the rest of the deploy's time limit, or else as long as helm gets for one step."""
-    return Deadline(client.workplace.minutes, default=client.target.timeout)
+    workplace = client.workplace
+    return Deadline(
+        workplace.minutes, default=client.target.timeout, skips_pauses=workplace.skips_pauses
+    )
 
 
 def read_statuses_before_upgrade(client: HelmClient, current: ReleaseReadings) -> list[LiveObject]:

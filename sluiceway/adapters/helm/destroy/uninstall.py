@@ -30,7 +30,9 @@ _NEXT_PREVIEW = "the release is not removed yet, and the next preview shows what
 
 def destroy(workplace: Workplace, plan: DestroyPlan) -> Deployed:
     client = HelmClient.for_stack(workplace)
-    deadline = Deadline(workplace.minutes, default=client.target.timeout)
+    deadline = Deadline(
+        workplace.minutes, default=client.target.timeout, skips_pauses=workplace.skips_pauses
+    )
     with failure_notes(NOTHING_DEPLOYED):
         _check_plan_is_current(client, plan)
 

@@ -30,7 +30,9 @@ from sluiceway.model.text import join_names
 
 def deploy_plan(workplace: Workplace, plan: KubectlPlan) -> Deployed:
     """Deploy ``plan``, unless its files or the cluster have changed since the preview."""
-    deadline = Deadline(workplace.minutes) if should_wait(workplace) else None
+    deadline = None
+    if should_wait(workplace):
+        deadline = Deadline(workplace.minutes, skips_pauses=workplace.skips_pauses)
     if not plan.are_files_unchanged():
         stack_id = workplace.stack.id
         raise StepFailed(file_changed_reason(stack_id, "the rendered set", "nothing was deployed"))

@@ -29,7 +29,7 @@ _PREVIEW_RETRY_MINUTES = 1
 def retry_while_webhook_is_down(
     workplace: Workplace, run_preview: Callable[[], Preview]
 ) -> Preview:
-    deadline = Deadline(_PREVIEW_RETRY_MINUTES)
+    deadline = Deadline(_PREVIEW_RETRY_MINUTES, skips_pauses=workplace.skips_pauses)
     while True:
         try:
             return run_preview()

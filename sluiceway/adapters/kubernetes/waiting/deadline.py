@@ -17,10 +17,14 @@ class Deadline:
     """Limits how long a deploy waits.
 
     An explicit limit of ``minutes`` starts now. Without one, the ``default`` applies. That starts
-    only with the first wait, because the apply before it may take long.
+    only with the first wait, because the apply before it may take long. With ``skips_pauses``, a
+    pause only counts against the limit, and takes no time.
     """
 
-    def __init__(self, minutes: float | None, *, default: float | None = None) -> None:
+    def __init__(
+        self, minutes: float | None, *, default: float | None = None, skips_pauses: bool = False
+    ) -> None:
+        self._skips_pauses = skips_pauses
         self.minutes = minutes or default or DEFAULT_MINUTES
         self._end = time.monotonic() + minutes * 60 if minutes else None
         self._backoff_seconds = _FIRST_PAUSE_SECONDS
@@ -44,7 +48,10 @@ class Deadline:
         # Pause as long as a slow attempt took, so that a large stack doesn't keep the server busy.
         cool_down_seconds = min(now - self._attempt_start, _MAX_COOL_DOWN_SECONDS)
         pause_seconds = max(self._backoff_seconds, cool_down_seconds)
-        _sleep_until(now + min(pause_seconds, self.seconds_left))
+        if self._skips_pauses:
+            self._end = now + self.seconds_left - pause_seconds
+        else:
+            _sleep_until(now + min(pause_seconds, self.seconds_left))
 
         self._backoff_seconds = min(self._backoff_seconds * _BACKOFF_FACTOR, _MAX_PAUSE_SECONDS)
         self._attempt_start = time.monotonic()
