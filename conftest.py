@@ -30,9 +30,10 @@ def pytest_cmdline_main(config: pytest.Config) -> Generator[None, int, int]:
     is_whole = needs_no_tools and config.args_source is config.ArgsSource.TESTPATHS
     needs_one_process = any(getattr(option, name, None) for name in _ONE_PROCESS)
     is_undecided = getattr(option, "numprocesses", 0) is None and not hasattr(config, "workerinput")
-    workers = min(os.cpu_count() or 1, _MAX_WORKERS)
-    if is_whole and is_undecided and not needs_one_process and workers > 1:
-        option.numprocesses, option.dist = workers, "loadfile"
+    cores = os.cpu_count() or 1
+    if is_whole and is_undecided and not needs_one_process and cores > 1:
+        # One more worker keeps the cores busy while a test waits for a timeout.
+        option.numprocesses, option.dist = min(cores + 1, _MAX_WORKERS), "loadfile"
     return (yield)
 
 

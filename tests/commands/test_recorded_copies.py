@@ -34,7 +34,7 @@ def steps() -> list[tuple[Path, str, str]]:
     cases = []
     newest = [RECORDINGS / tool / listed[-1] for tool, listed in VERSIONS.items()]
     for path in (path for place in newest for path in sorted(place.glob("*.yaml"))):
-        steps = re.findall(r"(?m)^- (preview|drift): ([\w-]+)$", path.read_text(encoding="utf-8"))
+        steps = re.findall(r"\n- (preview|drift): ([\w-]+)(?=\n)", path.read_text(encoding="utf-8"))
         cases += [(path, step, does) for does, step in steps[-1:]]
     return cases
 

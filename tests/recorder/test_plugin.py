@@ -394,9 +394,9 @@ def test_two_versions_are_recorded_concurrently(pytester: pytest.Pytester, repo:
     record(pytester, "rewrite", passed=2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
-    ("command", "code"),
-    [pytest.param("pytest -p recorder --record-mode=rewrite", 2, marks=pytest.mark.slow), ("recorder record", 130)],
+    ("command", "code"), [("pytest -p recorder --record-mode=rewrite", 2), ("recorder record", 130)]
 )
 def test_an_interruption_ends_the_tools_at_once_and_saves_nothing(repo: Repo, command: str, code: int) -> None:
     started = repo.root / "started"
