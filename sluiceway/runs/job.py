@@ -197,7 +197,7 @@ class Job:
                 environment=host.environment(stack),
                 environment_of=self._find_environment,
                 objects_of=self._list_objects_cached,
-                next_second=_sleep_until_next_second,
+                next_second=self._wait_for_next_second,
             )
 
     @contextmanager
@@ -331,6 +331,10 @@ class Job:
         cache: dict[object, Any] = self._adapter_cache.setdefault(("shared", environment_key), {})
         return cache
 
+    def _wait_for_next_second(self) -> None:
+        if not self.skips_pauses:
+            time.sleep(1 - time.time() % 1)
+
     def _list_neighbours(self, stack: Stack) -> tuple[Stack, ...]:
         # With thousands of stacks, slicing is many times faster than filtering.
         position = self._positions.get(stack.id, len(self.stacks))
@@ -398,7 +402,3 @@ def _missing_adapter_reason(tool: str) -> Reason:
         "Install the package that provides it, or correct the stack's tool.",
         names={"tool": tool},
     )
-
-
-def _sleep_until_next_second() -> None:
-    time.sleep(1 - time.time() % 1)
