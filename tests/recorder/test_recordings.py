@@ -230,7 +230,10 @@ def test_no_canary_and_nothing_volatile_is_in_a_snapshot(tool: str) -> None:
         r"""resourceVersion: \\"1\\"|2020-01-0[12]T00:00:00|2026-12-26T15:55:38Z|"""
         r"-----BEGIN AGE ENCRYPTED FILE-----|Bearer token-based requests, or Bearer credentials"
     )
-    assert volatile_lines(constants.sub("", text) for text in texts.values()) == set()
+    all_text = constants.sub("", "\n".join(texts.values()))
+    for constant in load_rules(tool).constants:
+        all_text = all_text.replace(constant, "")
+    assert volatile_lines([all_text]) == set()
     for path, text in texts.items():
         assert not CANARY.search(text), path
         restored = text.replace(MARKER, "CANARY")
