@@ -9,7 +9,8 @@ markup affects how they are displayed:
 
 - Backticks mark what the user copies, which becomes a code span in Markdown. A kubectl or helm
   command in backticks gets the stack's context. On the dashboard, ``sluiceway deploy`` in backticks
-  reads "a tick", and ``sluiceway drift`` reads "a scan", so use them as nouns.
+  reads "a tick", and ``sluiceway drift`` reads "a scan", so use them as nouns. The flag
+  ``--repair-drift`` is left out there if it is in backticks and parentheses.
 - Square brackets mark a list item in a field path. Its name is masked if it is a secret.
 """
 

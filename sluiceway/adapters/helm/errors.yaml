@@ -159,7 +159,8 @@ errors:
     detail: conflict
     what: another field manager ({managers}) owns {fields}{in_object}which the chart sets
     next: >-
-      `sluiceway drift` offers a repair, which takes it back. Or add the field to options.ignoreDifferences.
+      `sluiceway drift` offers a repair, which takes it back (`--repair-drift`). Or add the field to
+      options.ignoreDifferences.
 
   # If no other release owns the object, `errors.py` gives the commands that hand it over instead.
   - id: not-owned

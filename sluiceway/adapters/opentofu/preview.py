@@ -126,8 +126,8 @@ def find_destructive_drift(planner: Planner, *, has_plain_plan: bool = True) -> 
     return Reason(
         "tool-error",
         f"Because of changes outside the code, a deploy would {actions}",
-        f"To go ahead, review and deploy the repair that `sluiceway drift {stack_id}` offers. "
-        "Otherwise change the code to match the objects.",
+        f"To go ahead, review and deploy the repair that `sluiceway drift {stack_id}` offers "
+        "(`--repair-drift`). Otherwise change the code to match the objects.",
         detail="conflict",
         names={"object": first_address},
     )

@@ -7,6 +7,8 @@ from unicodedata import bidirectional
 
 from sluiceway.model.text import escape_markdown, message_to_markdown, to_code_span
 
+_OWN_FLAG = re.compile(r" \(`--repair-drift`\)")
+"""A flag in parentheses, which only a user of a terminal needs."""
 _OWN_COMMAND = re.compile(r"`sluiceway (?P<name>deploy|drift)(?: [^`]{1,300})?`")
 _DASHBOARD_EQUIVALENTS = {"deploy": "a tick", "drift": "a scan with `drift.enabled`"}
 
@@ -97,7 +99,7 @@ def translate_commands(message: str, settings: BodySettings) -> str:
     # Without boxes, users do deploy from a terminal.
     if not settings.has_boxes:
         return message
-    return _OWN_COMMAND.sub(_translate_command, message)
+    return _OWN_COMMAND.sub(_translate_command, _OWN_FLAG.sub("", message))
 
 
 def _translate_command(command: re.Match[str]) -> str:

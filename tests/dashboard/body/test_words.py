@@ -44,6 +44,7 @@ def test_stopped_schedule_is_reported_in_days(days: int, words: str) -> None:
     ("typed", "shown"),
     [
         ("the repair that `sluiceway drift 'a b'` offers", "the repair that a scan with `drift.enabled` offers"),
+        ("deploy the repair (`--repair-drift`).", "deploy the repair."),
         ("the inventory is behind: `sluiceway deploy app` mends it", "the inventory is behind: a tick mends it"),
         ("Not whole. `sluiceway drift` asks the cluster", "Not whole. A scan with `drift.enabled` asks the cluster"),
     ],

@@ -171,7 +171,7 @@ def _find_conflict(kubectl: Kubectl, objects: Iterable[ObjectClaims]) -> Reason 
     if not conflicts:
         return None
     stack_id = shlex.quote(kubectl.workplace.stack.id)
-    repair = f"deploy the repair that `sluiceway drift {stack_id}` offers"
+    repair = f"deploy the repair that `sluiceway drift {stack_id}` offers (`--repair-drift`)"
     return Reason(
         "tool-error",
         "another field manager owns fields that the deploy would change: "
