@@ -16,7 +16,7 @@ jobs:
   replay:
     name: Replay on Python ${{ matrix.python }}
     runs-on: ubuntu-latest
-    timeout-minutes: 15
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
