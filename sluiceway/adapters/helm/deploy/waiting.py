@@ -33,10 +33,7 @@ _JOB_STILL_RUNS = (
 
 def start_deadline(client: HelmClient) -> Deadline:
     """Allow the rest of the deploy's time limit, or else as long as helm gets for one step."""
-    workplace = client.workplace
-    return Deadline(
-        workplace.minutes, default=client.target.timeout, skips_pauses=workplace.skips_pauses
-    )
+    return Deadline.for_deploy(client.workplace, default=client.target.timeout)
 
 
 def read_statuses_before_upgrade(client: HelmClient, current: ReleaseReadings) -> list[LiveObject]:

@@ -30,9 +30,7 @@ _NEXT_PREVIEW = "the release is not removed yet, and the next preview shows what
 
 def destroy(workplace: Workplace, plan: DestroyPlan) -> Deployed:
     client = HelmClient.for_stack(workplace)
-    deadline = Deadline(
-        workplace.minutes, default=client.target.timeout, skips_pauses=workplace.skips_pauses
-    )
+    deadline = Deadline.for_deploy(workplace, default=client.target.timeout)
     with failure_notes(NOTHING_DEPLOYED):
         _check_plan_is_current(client, plan)
 

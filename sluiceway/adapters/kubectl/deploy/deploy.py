@@ -30,9 +30,7 @@ from sluiceway.model.text import join_names
 
 def deploy_plan(workplace: Workplace, plan: KubectlPlan) -> Deployed:
     """Deploy ``plan``, unless its files or the cluster have changed since the preview."""
-    deadline = None
-    if should_wait(workplace):
-        deadline = Deadline(workplace.minutes, skips_pauses=workplace.skips_pauses)
+    deadline = Deadline.for_deploy(workplace) if should_wait(workplace) else None
     if not plan.are_files_unchanged():
         stack_id = workplace.stack.id
         raise StepFailed(file_changed_reason(stack_id, "the rendered set", "nothing was deployed"))

@@ -61,8 +61,7 @@ def wait_for_stage(stage: Kubectl, plan: KubectlPlan, deadline: Deadline) -> Non
 def wait_without_deploy(workplace: Workplace, plan: KubectlPlan) -> Deployed:
     """Wait for a stack that is in sync."""
     kubectl = replace(plan.saved.kubectl, workplace=workplace)
-    deadline = Deadline(workplace.minutes, skips_pauses=workplace.skips_pauses)
-    return _wait(kubectl, plan, deadline)
+    return _wait(kubectl, plan, Deadline.for_deploy(workplace))
 
 
 def _wait(kubectl: Kubectl, plan: KubectlPlan, deadline: Deadline) -> Deployed:

@@ -1,7 +1,9 @@
 """The time limit of a wait, and the growing pauses between its attempts."""
 
 import time
+from typing import Self
 
+from sluiceway.adapters.base import Workplace
 from sluiceway.processes import interrupted_by
 
 DEFAULT_MINUTES = 10
@@ -29,6 +31,11 @@ class Deadline:
         self._end = time.monotonic() + minutes * 60 if minutes else None
         self._backoff_seconds = _FIRST_PAUSE_SECONDS
         self._attempt_start = time.monotonic()
+
+    @classmethod
+    def for_deploy(cls, workplace: Workplace, *, default: float | None = None) -> Self:
+        """Start the time limit of the workplace's deploy."""
+        return cls(workplace.minutes, default=default, skips_pauses=workplace.skips_pauses)
 
     @property
     def seconds_left(self) -> float:
