@@ -139,6 +139,7 @@ class Player(Host):
             wait=step.wait,
             wants_values=self.wants_values,
             skips_pauses=self.skips_pauses,
+            unrelated=tuple(discovered.config.scan.unrelated),
         )
         if self.old_format:
             return job

@@ -51,10 +51,12 @@ def create(scenario: Scenario, root: Path) -> None:
 
 
 def track_files(root: Path) -> None:
-    """Make ``root`` a git repository, and add every file that is not ignored to its index."""
+    """Make ``root`` a git repository, and commit every file that is not ignored."""
     # Without HOME and the system's settings, git ignores this machine's excludes and hooks.
     environment = {"PATH": os.environ.get("PATH", os.defpath), "GIT_CONFIG_NOSYSTEM": "1"}
-    for argv in (["git", "init", "--template="], ["git", "add", "--all"]):
+    author = ["-c", "user.name=recorder", "-c", "user.email=recorder@example.com"]
+    commit = ["git", *author, "commit", "--allow-empty", "--message=step"]
+    for argv in (["git", "init", "--template="], ["git", "add", "--all"], commit):
         try:
             subprocess.run(
                 argv, cwd=root, env=environment, capture_output=True, check=True, timeout=60

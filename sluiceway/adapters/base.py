@@ -5,12 +5,15 @@ adapter has its methods. All names here are public API.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from types import TracebackType
 from typing import Any, Protocol, Self, runtime_checkable
 
+from sluiceway.adapters.file_use import FileUse
 from sluiceway.model.changes import Change, Diff
+from sluiceway.model.covered_files import CoveredFiles
+from sluiceway.model.effects import sort_effects
 from sluiceway.model.facts import Facts
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import Reason
@@ -126,6 +129,8 @@ class Workplace:
     """A cache for all stacks of the job, whatever their environment."""
     skips_pauses: bool = False
     """Whether a wait may poll again at once, because a recording answers its commands."""
+    cover_files: Callable[[FileUse], CoveredFiles | None] = lambda _use: None
+    """Works out which files an approval covers. The result belongs in ``Preview.files``."""
 
     @property
     def directory(self) -> Path:
@@ -196,11 +201,23 @@ class Preview:
     """
     changed_outputs: tuple[str, ...] = ()
     """The outputs that the deploy would add, change or remove, or whose values are unknown."""
+    files: CoveredFiles | None = field(default=None, repr=False, compare=False)
+    """What ``Workplace.cover_files`` returned. It needs ``seals``."""
 
     def hash_with(self, drift: tuple[Change, ...] = ()) -> str:
         """Return the hash of a row that has these changes and ``drift``."""
-        seal = self.seals.over((*self.diff.changes, *drift)) if self.seals else ""
-        return diff_hash(Diff(self.diff.stack_id, self.diff.changes, drift, seal))
+        return diff_hash(self.seal_diff(drift))
+
+    def seal_diff(self, drift: tuple[Change, ...] = ()) -> Diff:
+        """Return all that the hash of such a row covers."""
+        diff = replace(self.diff, drift=drift, seal="")
+        if not diff.has_work:
+            return diff if self.upkeep else replace(diff, effects=())
+
+        files_effects = [self.files.effect] if self.files and self.files.effect else []
+        effects = (*diff.effects, *files_effects)
+        seal = self.seals.over((*diff.changes, *drift), effects, self.files) if self.seals else ""
+        return replace(diff, effects=sort_effects(effects), seal=seal)
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,6 +25,8 @@ class BuiltInAdapter(ABC):
     tool: str
 
     checks_version_in_preview = False
+    writes_to_checkout = False
+    """Whether the tool may rewrite tracked files, so that git is asked before it starts."""
     """If true, ``preview`` checks the version, and the job doesn't check it first."""
 
     @abstractmethod

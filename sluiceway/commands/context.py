@@ -119,6 +119,7 @@ class CommandContext(Host):
             requests=1 if self._is_replay else _MAX_REQUESTS_IN_FLIGHT,
             wants_values=self.args.values,
             deploys_disabled_by=project.deploys_disabled_by,
+            unrelated=tuple(project.config.scan.unrelated),
         )
 
     def open_runner(

@@ -10,11 +10,10 @@ from typing import TYPE_CHECKING
 from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.config import Config
 from sluiceway.config.discovery import Discovered, discover
-from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.git_checkout import find_checkout_top, origin_name
 from sluiceway.job_log.log import JobLog, Level
 from sluiceway.model.globs import glob_matches
-from sluiceway.model.stacks import Problem, Stack
+from sluiceway.model.stacks import CONFIG_NAMES, Problem, Stack
 from sluiceway.model.text import format_count, make_visible
 
 if TYPE_CHECKING:

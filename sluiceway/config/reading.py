@@ -27,7 +27,7 @@ from sluiceway.config.document import (
     to_problems,
 )
 from sluiceway.config.expansion import Expansion, expand
-from sluiceway.config.file import CONFIG_NAMES, decode, read_source
+from sluiceway.config.file import decode, read_source
 from sluiceway.config.keys import FileKeys, StackKeys
 from sluiceway.config.model import Config, Entry, build_config, build_entry
 from sluiceway.config.path_globs import DirectoryMatcher
@@ -35,7 +35,7 @@ from sluiceway.config.search import AdapterLookup, Search
 from sluiceway.config.setting_keys import find_unusable_literals
 from sluiceway.config.validation_errors import explain_validation_error, list_keys
 from sluiceway.model.paths import Path as KeyPath
-from sluiceway.model.stacks import Problem, Stack
+from sluiceway.model.stacks import CONFIG_NAMES, Problem, Stack
 
 _MAX_LISTED_NAMES = 8
 _Model = TypeVar("_Model", bound=BaseModel)

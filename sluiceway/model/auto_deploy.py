@@ -31,7 +31,7 @@ def find_need_for_approval(row: Row, stack: Stack, deploys_disabled_by: str = ""
         return "`autoDeploy` never destroys a stack"
     if row.facts is None:
         return f"the adapter for {row.tool} does not report what `autoDeploy` needs to know"
-    return next(_check_all(row, row.facts, stack.rules), None)
+    return next(_check_all(row, row.facts.with_effects(row.effects), stack.rules), None)
 
 
 def _check_all(row: Row, facts: Facts, rules: Rules) -> Iterator[str]:
@@ -57,6 +57,9 @@ def _check_all(row: Row, facts: Facts, rules: Rules) -> Iterator[str]:
 def _check_row(row: Row, facts: Facts) -> Iterator[str]:
     if facts.is_first_deploy:
         yield "`autoDeploy` never does a stack's first deploy"
+    for effect in row.effects:
+        if effect.is_work:
+            yield f"it {effect.describe()}"
     if row.drift or row.refreshed or not row.changes:
         yield "`autoDeploy` never repairs drift"
     if facts.overwritten:

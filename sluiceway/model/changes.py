@@ -7,6 +7,8 @@ that are reported are those that ``dashboard.showValues`` allows, and those of `
 from dataclasses import dataclass, field
 from typing import Literal
 
+from sluiceway.model.effects import Effect
+from sluiceway.model.old_values import OldValue
 from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.sides import FieldSides
 
@@ -125,6 +127,8 @@ class Change:
     """
     value_lines: tuple[ValueLine, ...] = ()
     """What may be shown of ``sides``. Sluiceway sets this, and an adapter never does."""
+    old_values: tuple[OldValue, ...] = field(default=(), repr=False, compare=False)
+    """What the changed keys hold now, apart from ``computed_keys``. The seal covers them."""
 
     def __post_init__(self) -> None:
         # An inconsistent change is a bug in an adapter, and never caused by a tool's output.
@@ -140,13 +144,19 @@ class Change:
 
 @dataclass(frozen=True, slots=True)
 class Diff:
-    """The changes of one stack and, separately, its drift."""
+    """The changes of one stack and, separately, its drift and the effects of its deploy."""
 
     stack_id: str
     changes: tuple[Change, ...] = ()
     drift: tuple[Change, ...] = ()
     seal: str = field(default="", repr=False)
     """A digest of the values that the code sets. It is empty if the adapter provides no seals."""
+    effects: tuple[Effect, ...] = ()
+    """What a deploy would do apart from ``changes``. They count only if there is a deploy."""
+
+    @property
+    def has_work(self) -> bool:
+        return bool(self.changes or self.drift) or any(effect.is_work for effect in self.effects)
 
 
 def sort_changes(changes: tuple[Change, ...] | list[Change]) -> tuple[Change, ...]:

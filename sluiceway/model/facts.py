@@ -1,7 +1,9 @@
 """What an adapter reports so that ``protect`` and ``autoDeploy`` can be decided without it."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from sluiceway.model.effects import Effect
 
 __all__ = ["Collateral", "Facts"]
 
@@ -16,7 +18,10 @@ class Collateral:
 
 @dataclass(frozen=True, slots=True)
 class Facts:
-    """What a deploy does beyond the changes of its row. None of it is hashed."""
+    """What rules need beyond the row. None of it is hashed, so what a deploy does is an effect.
+
+    The rules read ``code_types``, ``overwritten`` and ``taken_over`` from the row's effects too.
+    """
 
     is_first_deploy: bool
     """True if the stack has never been deployed here, or if that is unknown."""
@@ -30,3 +35,17 @@ class Facts:
     """The former type of each object that a move gives another type, by its new address."""
     taken_over: tuple[str, ...] = ()
     """The addresses of the objects that the deploy takes over, although they have no change."""
+
+    def with_effects(self, effects: Sequence[Effect]) -> "Facts":
+        """Return a copy that also has what the effects say."""
+        code_types = [effect.type for effect in effects if effect.kind == "run"]
+        overwritten = [
+            effect.address for effect in effects if effect.kind in ("overwrite", "recreate")
+        ]
+        taken_over = [effect.address for effect in effects if effect.kind == "take-over"]
+        return replace(
+            self,
+            code_types=tuple(dict.fromkeys((*self.code_types, *code_types))),
+            overwritten=tuple(dict.fromkeys((*self.overwritten, *overwritten))),
+            taken_over=tuple(dict.fromkeys((*self.taken_over, *taken_over))),
+        )

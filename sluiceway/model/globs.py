@@ -6,7 +6,9 @@ and ``?`` matches one. ``**`` matches zero or more whole segments. Everything el
 """
 
 import re
+from collections.abc import Iterable
 from functools import lru_cache
+from itertools import takewhile
 
 
 class GuessedGlob(str):
@@ -45,6 +47,17 @@ def glob_matches(glob: str, path: str) -> bool:
                 if position < end and pattern.fullmatch(path_segments[position])
             }
     return end in positions
+
+
+def filter_by_glob(glob: str, paths: Iterable[str]) -> list[str]:
+    """Return the paths that match. Most others are ruled out without a regular expression."""
+    longest_literal = max(re.split(r"[*?/]", glob), key=len)
+    return [path for path in paths if longest_literal in path and glob_matches(glob, path)]
+
+
+def list_fixed_segments(glob: str) -> tuple[str, ...]:
+    """Return the segments of a glob up to its first wildcard."""
+    return tuple(takewhile(lambda part: "*" not in part and "?" not in part, glob.split("/")))
 
 
 def name_matches(glob: str, name: str) -> bool:

@@ -29,7 +29,9 @@ def canonical_json(diff: Diff) -> bytes:
     document: dict[str, Any] = {"changes": _encode_changes(diff.changes), "stackId": diff.stack_id}
     if diff.drift:
         document["drift"] = _encode_changes(diff.drift)
-    if diff.seal and (diff.changes or diff.drift):
+    if diff.effects:
+        document["effects"] = sorted({effect.identity for effect in diff.effects})
+    if diff.seal and diff.has_work:
         document["seal"] = diff.seal
 
     text = json.dumps(document, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
@@ -69,13 +71,16 @@ def _encode_change(change: Change) -> dict[str, Any]:
         document["unchecked"] = True
     if change.values:
         values = sort_by_code_unit(change.values, key=lambda value: value.path)
-        document["values"] = [_encode_value(value) for value in values]
+        uncovered_paths = {old.path for old in change.old_values if not old.is_covered}
+        document["values"] = [
+            _encode_value(value, with_old=value.path not in uncovered_paths) for value in values
+        ]
     return document
 
 
-def _encode_value(value: ShownValue) -> dict[str, str]:
+def _encode_value(value: ShownValue, *, with_old: bool) -> dict[str, str]:
     document = {"path": value.path}
-    if value.old is not None:
+    if with_old and value.old is not None:
         document["old"] = value.old
     if value.new is not None:
         document["new"] = value.new

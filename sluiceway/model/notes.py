@@ -18,6 +18,8 @@ BLOCKED = "blocked"
 NEEDS_APPROVAL = "needs-approval"
 STALE_UNPROTECT = "stale-unprotect"
 RETIRED = "retired"
+REPEATS_EFFECT = "repeats-effect"
+"""A note that says no more than an effect does. Only the JSON has it, for programs that read it."""
 
 # The note that a stack no longer has the approved hash. The id says which cause it suggests.
 MOVED = "moved"

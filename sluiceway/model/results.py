@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from sluiceway.model.changes import Change, Diff
+from sluiceway.model.effects import Effect
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import AwaitedOutput
 from sluiceway.model.sealing import Seals
@@ -42,6 +43,8 @@ class DriftFound:
     """False if a deploy would fail or change nothing. The row then has no hash, only a note."""
     preview: Any = None
     """A ``Preview`` and plan that replace the first, if a repair does more than restore fields."""
+    effects: tuple[Effect, ...] | None = None
+    """Replaces the preview's effects, if a repair has others."""
 
 
 @dataclass(frozen=True, slots=True)

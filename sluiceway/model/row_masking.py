@@ -10,6 +10,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from sluiceway.model.changes import Change, Edit, ShownValue
+from sluiceway.model.effects import Effect
 from sluiceway.model.notes import edit_note
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
@@ -31,6 +32,7 @@ def mask_row(
         row,
         changes=changes,
         drift=drift,
+        effects=tuple(map(masker.mask_effect, row.effects)),
         notes=notes,
         reason=masker.mask_reason(row.reason),
         drift_reason=masker.mask_reason(row.drift_reason),
@@ -64,6 +66,10 @@ class _RowMasker:
                 for line in change.value_lines
             ),
         )
+
+    def mask_effect(self, effect: Effect) -> Effect:
+        paths = tuple(self.mask_item_names(path, effect.address) for path in effect.paths)
+        return replace(effect, paths=paths)
 
     def mask_note(self, note: str, row: Row) -> str:
         # Most notes have nothing to mask, and a row can have thousands of addresses to search.

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from sluiceway.model.changes import Change, Edit
+from sluiceway.model.effects import Effect
 from sluiceway.model.facts import Facts
 from sluiceway.model.order import natural_key, sorted_unique
 from sluiceway.model.reasons import Reason
@@ -89,6 +90,8 @@ class Row:
     """What the adapter reported for the rules. Like ``covers_values``, it is never stored."""
     covers_values: bool = field(default=False, repr=False, compare=False)
     """Whether the hash changes if a value does."""
+    effects: tuple[Effect, ...] = ()
+    """What a deploy does apart from ``changes`` and ``drift``."""
 
     @property
     def changes_and_drift(self) -> tuple[Change, ...]:

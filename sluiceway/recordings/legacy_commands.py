@@ -17,7 +17,6 @@ from sluiceway.processes import Command
 from sluiceway.recordings.format import Invocation
 
 _ADDED_COMMANDS = (
-    "git * ls-files *",
     "helm dependency build .",
     "helm diff version",
     "helm get all * --revision=*",
@@ -34,7 +33,7 @@ _ADDED_COMMANDS = (
 )
 """Globs for the command lines that a recording without a scenario digest may lack."""
 
-_RECENTLY_ADDED_COMMANDS = ("sops decrypt *",)
+_RECENTLY_ADDED_COMMANDS = ("git * ls-files *", "sops decrypt *")
 """Globs for those that a recording with a scenario digest may lack too."""
 
 _ADDED_ATTEMPTS = (
@@ -114,8 +113,10 @@ def may_be_missing(command: Command, invocation: Invocation, *, has_digest: bool
 
 
 def may_be_unused(invocation: Invocation) -> bool:
-    """Check for a command that older releases ran in every step, and that today few steps need."""
-    return invocation.argv == ("helm", "diff", "version")
+    """Check for a command that older releases ran, and that today few steps or none need."""
+    argv = invocation.argv
+    lists_some_files = argv[0] == "git" and "--recurse-submodules" in argv
+    return lists_some_files or argv == ("helm", "diff", "version")
 
 
 def upgrade_stdout(invocation: Invocation, stdout: bytes) -> bytes:

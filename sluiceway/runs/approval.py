@@ -10,6 +10,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from sluiceway.model.changes import Diff
+from sluiceway.model.covered_files import CoveredFiles
 from sluiceway.model.hashing import diff_hash, drop_shown_values
 from sluiceway.model.notes import (
     MOVED,
@@ -59,7 +60,7 @@ def matches_approval(
         return False
 
     keyless_seals = replace(preview.seals, digests=None)
-    if approved in _possible_hashes(diff, keyless_seals):
+    if approved in _possible_hashes(diff, keyless_seals, preview.files):
         return True
 
     # Other keys come last, because the adapter may have to run commands to get them.
@@ -71,7 +72,7 @@ def matches_approval(
             seal_outputs(seals, result.settings)
             for seals in preview.other_seals(workplace, changes)
         ]
-    return any(approved in _possible_hashes(diff, seals) for seals in other_seals)
+    return any(approved in _possible_hashes(diff, seals, preview.files) for seals in other_seals)
 
 
 def explain_mismatch(result: PreviewResult, approved: str, *, repair_drift: bool) -> list[str]:
@@ -105,8 +106,8 @@ def predates_seals(row: Row, approved: str | None) -> bool:
     return approved == diff_hash(Diff(row.stack, row.changes, row.drift or ()))
 
 
-def _possible_hashes(diff: Diff, seals: Seals) -> Iterator[str]:
-    seal = seals.over((*diff.changes, *diff.drift))
+def _possible_hashes(diff: Diff, seals: Seals, files: CoveredFiles | None) -> Iterator[str]:
+    seal = seals.over((*diff.changes, *diff.drift), diff.effects, files)
     yield diff_hash(replace(diff, seal=seal))
     # Without a key, a row that has a masked value is hashed without its shown values.
     if seals.digests is None:

@@ -11,6 +11,7 @@ from pathlib import Path
 from threading import Lock
 
 from sluiceway.adapters.base import LooksAgain, Plan, Waits, Workplace
+from sluiceway.adapters.input_files import FILES_CHANGED
 from sluiceway.model.advice import add_context_to_commands
 from sluiceway.model.notes import NEEDS_APPROVAL, REFUSED, Note, get_note_id
 from sluiceway.model.reasons import Reason
@@ -282,6 +283,9 @@ class _PreviewedDeploy:
         refusal = decision.confirm(row)
         if refusal:
             return _refuse(row, refusal)
+        files = self.result.preview.files if self.result.preview else None
+        if files and files.have_changed():
+            return replace(row, outcome="moved", reason=FILES_CHANGED)
 
         return self._apply()
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from sluiceway.adapters.base import Preview
 from sluiceway.model.changes import Change, repeated_address, sort_changes
+from sluiceway.model.hashing import diff_hash
 from sluiceway.model.reasons import unreadable
 from sluiceway.model.results import CannotCheck, DriftFound, Failure
 from sluiceway.model.rows import Row, State
@@ -13,9 +14,9 @@ from sluiceway.runs.rows import (
     add_new_notes,
     build_row,
     close_plan,
-    compute_hash,
     cover_outputs,
     reject_duplicate_addresses,
+    seal_row,
 )
 from sluiceway.runs.settings import seal_outputs
 
@@ -43,12 +44,16 @@ def add_drift(
 
     drift = sort_changes(result.drift)
     changes = sort_changes((*row.changes, *result.changes))
+    effects = preview.diff.effects if result.effects is None else result.effects
+    preview = replace(preview, diff=replace(preview.diff, changes=changes, effects=effects))
+    diff = seal_row(stack, preview, drift)
     row = replace(
         row,
         state=_state_with_drift(row.state, drift),
-        hash=compute_hash(stack, preview, changes, drift) if result.repairable else None,
+        hash=diff_hash(diff) if result.repairable else None,
         changes=changes,
         drift=drift,
+        effects=diff.effects,
         drift_checked=True,
     )
     return add_new_notes(row, result.notes), preview
@@ -84,7 +89,7 @@ def _build_refreshed_row(
     """Build the row for the new preview that a drift check returned."""
     row = build_row(stack, result.preview)
     # Changes that only repair drift don't make the stack pending.
-    if result.drift and not first_row.changes:
+    if result.drift and first_row.state != "pending":
         row = replace(row, state="in-sync")
     needs_repair = row.hash != first_row.hash or first_preview.hindrance is not None
     return replace(row, refreshed=needs_repair)

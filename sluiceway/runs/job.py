@@ -24,6 +24,8 @@ from sluiceway.adapters.base import (
     Workplace,
 )
 from sluiceway.adapters.capabilities import GivesOutputs, NamesStore, TakesSettings
+from sluiceway.adapters.file_use import FileUse
+from sluiceway.model.covered_files import CoveredFiles
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
 from sluiceway.model.row_masking import mask_row
@@ -32,6 +34,7 @@ from sluiceway.model.settings import Outputs, SettingValue
 from sluiceway.model.sources import list_scalars
 from sluiceway.model.stacks import Destination, Stack
 from sluiceway.processes import Runner
+from sluiceway.runs.checkout import Checkout
 from sluiceway.runs.claims import NO_STORE, Claims, Store
 from sluiceway.runs.dependencies import DependencyGraph
 from sluiceway.runs.host import Host
@@ -88,6 +91,8 @@ class Job:
     """Whether a stack whose outputs are read is previewed too, to see if they will change."""
     may_read_outputs: Callable[[Stack], bool] = lambda _stack: True
     """Checks whether this job may start a stack's tool to read its outputs."""
+    unrelated: tuple[str, ...] = ()
+    """The globs of ``scan.unrelated``."""
 
     # These are fields so that the copies made by replace() share them.
     outputs: OutputTracker = field(default_factory=OutputTracker, repr=False)
@@ -111,6 +116,15 @@ class Job:
     @cached_property
     def graph(self) -> DependencyGraph:
         return DependencyGraph(self.stacks)
+
+    @property
+    def _checkout(self) -> Checkout:
+        if Checkout not in self._adapter_cache:
+            self._adapter_cache.setdefault(
+                Checkout, Checkout(self.root, self.stacks, self.unrelated)
+            )
+        checkout: Checkout = self._adapter_cache[Checkout]
+        return checkout
 
     @cached_property
     def _positions(self) -> Mapping[str, int]:
@@ -198,6 +212,7 @@ class Job:
                 environment_of=self._find_environment,
                 objects_of=self._list_objects_cached,
                 next_second=self._wait_for_next_second,
+                cover_files=partial(self._cover_files, stack),
             )
 
     @contextmanager
@@ -296,6 +311,9 @@ class Job:
             self.host.open_private_directory() as private,
             self.host.open_runner(stacks[0], minutes, private) as runner,
         ):
+            if getattr(adapter, "writes_to_checkout", False):
+                self._checkout.read(runner)
+
             checks_later = (
                 isinstance(adapter, ChecksVersionInPreview) and adapter.checks_version_in_preview
             )
@@ -306,6 +324,20 @@ class Job:
             if version_problem is not None:
                 return _fail_all(stacks, Failure(version_problem))
             return self.prepare_and_build(stacks, runner)
+
+    def _cover_files(self, stack: Stack, use: FileUse) -> CoveredFiles:
+        from sluiceway.runs.covered_files import cover_files  # noqa: PLC0415 - only for changes
+
+        def read_checkout() -> Checkout:
+            if not self._checkout.is_read:
+                with (
+                    self.host.open_private_directory() as private,
+                    self.host.open_runner(stack, stack.preview_timeout, private) as runner,
+                ):
+                    self._checkout.read(runner)
+            return self._checkout
+
+        return cover_files(read_checkout, stack, use, will_deploy=not self.scanning)
 
     def _set_up_once(self, stack: Stack) -> Failure | None:
         if stack.id not in self._set_up_failures:

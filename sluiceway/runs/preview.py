@@ -35,6 +35,7 @@ from sluiceway.runs.rows import (
     keep_secrets_out_of_hash,
     note_limits_of_approval,
     reject_duplicate_addresses,
+    seal_row,
 )
 from sluiceway.runs.scheduling import run_when_ready
 from sluiceway.runs.settings import Resolution, Sources
@@ -64,7 +65,7 @@ class PreviewResult:
     row: Row
     preview: Preview | None = None
     unmasked_diff: Diff | None = field(default=None, repr=False)
-    """The row's changes and drift before the secrets in shown values were masked."""
+    """All that the hash covers, before the secrets in shown values were masked."""
     settings: Settings = field(default_factory=dict, repr=False)
     """The values of ``set`` that the preview used. Its deploy must use the same."""
     is_refused: bool = False
@@ -208,11 +209,11 @@ class _Previewer:
         if preview.hindrance is not None and not self._checks_drift:
             row = replace(row, hash=None, reason=preview.hindrance)
 
+        unmasked_diff = seal_row(stack, preview, row.drift or ())
         row = replace_sides(job, stack, row, preview, settings)
-        unmasked_diff = Diff(stack.id, row.changes, row.drift or ())
         row = job.mask_row(replace(row, destination=destination))
         row = keep_secrets_out_of_hash(row, preview, unmasked_diff)
-        row = note_limits_of_approval(row, preview)
+        row = note_limits_of_approval(row, preview, unmasked_diff)
         return PreviewResult(row, preview, unmasked_diff)
 
     def _ask_adapter(self, settings: Settings) -> Preview | Failure:

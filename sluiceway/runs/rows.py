@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from sluiceway.adapters.base import Preview
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
+from sluiceway.model.effects import Effect
 from sluiceway.model.globs import make_glob
 from sluiceway.model.hashing import diff_hash, drop_shown_values
 from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note
@@ -14,18 +15,22 @@ from sluiceway.model.results import Failure
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import NOT_COVERED, NOT_TIED
 from sluiceway.model.stacks import Stack
+from sluiceway.model.text import join_names
 from sluiceway.runs.job import Settings
 from sluiceway.runs.settings import seal_outputs
 
+_MAX_UNCOVERED_NAMES = 6
+
 
 def build_row(stack: Stack, preview: Preview) -> Row:
-    changes = sort_changes(preview.diff.changes)
+    diff = seal_row(stack, preview)
     return Row(
         stack.id,
         stack.tool,
-        "pending" if changes else "in-sync",
-        hash=compute_hash(stack, preview, changes),
-        changes=changes,
+        "pending" if diff.has_work else "in-sync",
+        hash=diff_hash(diff),
+        changes=sort_changes(diff.changes),
+        effects=diff.effects,
         notes=preview.notes,
         upkeep=preview.upkeep,
         footprint=preview.footprint,
@@ -53,10 +58,9 @@ def build_failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> 
     )
 
 
-def compute_hash(
-    stack: Stack, preview: Preview, changes: tuple[Change, ...], drift: tuple[Change, ...] = ()
-) -> str:
-    return replace(preview, diff=Diff(stack.id, changes)).hash_with(drift)
+def seal_row(stack: Stack, preview: Preview, drift: tuple[Change, ...] = ()) -> Diff:
+    """Return all that the row's hash covers, whichever id the adapter gave its diff."""
+    return replace(preview.seal_diff(drift), stack_id=stack.id)
 
 
 def add_new_notes(row: Row, notes: Iterable[str]) -> Row:
@@ -73,28 +77,40 @@ def keep_secrets_out_of_hash(row: Row, preview: Preview, unmasked_diff: Diff) ->
     if not row.hash or seals is None or seals.digests is not None:
         return row
 
-    unmasked_changes = (*unmasked_diff.changes, *unmasked_diff.drift)
+    unmasked_changes = (*sort_changes(unmasked_diff.changes), *unmasked_diff.drift)
     pairs = zip(row.changes_and_drift, unmasked_changes, strict=True)
     if all(masked.values == unmasked.values for masked, unmasked in pairs):
         return row
 
-    diff = replace(drop_shown_values(unmasked_diff), seal=seals.over(()))
-    return replace(row, hash=diff_hash(diff))
+    return replace(row, hash=diff_hash(drop_shown_values(unmasked_diff)))
 
 
-def note_limits_of_approval(row: Row, preview: Preview) -> Row:
-    """Add a note if an approval of the row would cover no values, or be tied to no cluster."""
+def note_limits_of_approval(row: Row, preview: Preview, unmasked_diff: Diff) -> Row:
+    """Add a note if an approval of the row would miss values, or be tied to no cluster."""
     seals = preview.seals
     if row.hash is None or row.state == "in-sync" or seals is None:
         return row
 
     row = replace(row, covers_values=seals.digests is not None)
     notes = []
-    if seals.digests is None:
+    if seals.digests is None and preview.files is None:
         notes.append(Note(f"{NOT_COVERED}: {seals.why}", VALUES_NOT_COVERED))
+    elif seals.digests is None and (names := _list_uncovered(preview, unmasked_diff)):
+        listed = join_names(names, _MAX_UNCOVERED_NAMES)
+        notes.append(Note(f"{NOT_COVERED} from {listed}: {seals.why}", VALUES_NOT_COVERED))
     if seals.tied is False:
         notes.append(Note(NOT_TIED, CLUSTER_NOT_TIED))
     return add_new_notes(row, notes)
+
+
+def _list_uncovered(preview: Preview, diff: Diff) -> list[str]:
+    """Name the sources of the values that a hash without a key leaves out."""
+    names = list(preview.seals.uncovered if preview.seals else ())
+    names += preview.files.read_public_code().left_out if preview.files else ()
+    entries: tuple[Change | Effect, ...] = (*diff.changes, *diff.drift, *diff.effects)
+    if any(entry.old_values for entry in entries):
+        names.append("before the deploy")
+    return list(dict.fromkeys(names))
 
 
 def excuse_discovered_stack(row: Row, stack: Stack) -> Row:

@@ -18,7 +18,8 @@ def replace_sides(job: Job, stack: Stack, row: Row, preview: Preview, settings: 
     """Remove the raw values from a row. If the job wants values, add those that may be shown."""
     if job.wants_values:
         row = _add_value_lines(job, stack, row, preview, settings)
-    return row.map_changes(_without_sides)
+    effects = tuple(replace(effect, old_values=()) for effect in row.effects)
+    return replace(row.map_changes(_without_raw_values), effects=effects)
 
 
 def _add_value_lines(job: Job, stack: Stack, row: Row, preview: Preview, settings: Settings) -> Row:
@@ -34,5 +35,7 @@ def _add_value_lines(job: Job, stack: Stack, row: Row, preview: Preview, setting
         return replace(row, has_values=True).with_notes(_INTERNAL_ERROR_NOTE)
 
 
-def _without_sides(change: Change) -> Change:
-    return change if change.sides is None else replace(change, sides=None)
+def _without_raw_values(change: Change) -> Change:
+    if change.sides is None and not change.old_values:
+        return change
+    return replace(change, sides=None, old_values=())

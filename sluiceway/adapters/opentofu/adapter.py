@@ -24,6 +24,8 @@ if TYPE_CHECKING:
 class OpenTofuAdapter(BuiltInAdapter):
     """Drives OpenTofu or Terraform, which differ in little more than the program's name."""
 
+    writes_to_checkout = True
+
     def __init__(self, tool: str) -> None:
         self.tool = tool
 

@@ -24,6 +24,7 @@ class PulumiAdapter(BuiltInAdapter):
 
     tool = "pulumi"
     checks_version_in_preview = True
+    writes_to_checkout = True
 
     def options(self) -> Any:
         from sluiceway.adapters.pulumi.options import PulumiOptions

@@ -21,9 +21,9 @@ from sluiceway.commands.init.proposals import (
 from sluiceway.commands.init.sops import SOPS_STEPS, needs_sops
 from sluiceway.commands.init.workflow_text import ACTION, BRANCH, job_steps, workflow_text
 from sluiceway.commands.output import Output, write_atomically
-from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.config.key_types import REPOSITORY
 from sluiceway.git_checkout import default_branch, find_checkout_top, origin_name
+from sluiceway.model.stacks import CONFIG_NAMES
 from sluiceway.model.text import format_count, make_visible
 from sluiceway.repo_files import is_inside
 

@@ -10,13 +10,12 @@ from dataclasses import dataclass
 from functools import cache
 
 from sluiceway.config import Config
-from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.config.model import Entry, Tickers
 from sluiceway.config.reading import read_other_version
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import AccountKind, Role
 from sluiceway.dashboard.workflow.step import Step
-from sluiceway.model.stacks import Rules, Stack
+from sluiceway.model.stacks import CONFIG_NAMES, Rules, Stack
 from sluiceway.model.text import make_visible
 
 

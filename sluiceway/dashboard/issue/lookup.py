@@ -8,13 +8,13 @@ import os
 import re
 from pathlib import Path
 
-from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.dashboard.body import Board, is_dashboard, parse_body
 from sluiceway.dashboard.body.markers import MARKER_PREFIX
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import Issue
 from sluiceway.dashboard.workflow.step import ROOT_ADVICE, Step
 from sluiceway.model.order import sorted_unique
+from sluiceway.model.stacks import CONFIG_NAMES
 from sluiceway.model.text import make_visible
 
 _LATER_VERSION = re.compile(r"[2-9]|[1-9][0-9]{1,8}")

@@ -15,7 +15,6 @@ from zoneinfo import ZoneInfo
 from sluiceway.commands.arguments import Arguments, UsageProblem
 from sluiceway.commands.github_run import WorkflowRun
 from sluiceway.config import Config
-from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.config.keys import DashboardKeys
 from sluiceway.config.reading import read_other_version
 from sluiceway.dashboard.body import BodySettings
@@ -35,6 +34,7 @@ from sluiceway.job_log.log import JobLog
 from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.rows import Row
 from sluiceway.model.show_values import ShowValues
+from sluiceway.model.stacks import CONFIG_NAMES
 from sluiceway.model.text import make_visible
 from sluiceway.processes.temp_dirs import private_directory
 

@@ -19,7 +19,6 @@ from sluiceway.commands.output import Output
 from sluiceway.commands.project import ConfigProblems, Project, open_project
 from sluiceway.commands.touched_stacks import TouchedStacks, find_touched_stacks
 from sluiceway.config import Config
-from sluiceway.config.file import CONFIG_NAMES
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.pull_requests.attribution import NO_SEALS, SidePreview, attribute
 from sluiceway.dashboard.pull_requests.base_checkout import BaseCheckout, check_out_base
@@ -34,7 +33,7 @@ from sluiceway.model.rows import Row
 from sluiceway.model.sealing import Seals
 from sluiceway.model.show_values import ShowValues
 from sluiceway.model.sources import SOURCE_UNREADABLE
-from sluiceway.model.stacks import Stack
+from sluiceway.model.stacks import CONFIG_NAMES, Stack
 from sluiceway.model.text import format_count, make_visible
 from sluiceway.model.value_lines import without_values
 from sluiceway.processes.temp_dirs import private_directory

@@ -26,6 +26,7 @@ class TerragruntAdapter(BuiltInAdapter):
     """Drives OpenTofu or Terraform in the directory that Terragrunt prepares for a unit."""
 
     tool = TERRAGRUNT
+    writes_to_checkout = True
 
     def options(self) -> Any:
         from sluiceway.adapters.opentofu.terragrunt.options import UnitOptions

@@ -1,0 +1,65 @@
+"""What an adapter says about the files that a deploy reads, for ``Workplace.cover_files``.
+
+The adapter reports only what its tool's plan and its code show. Sluiceway decides which files the
+approval covers, by one rule for all tools.
+"""
+
+import re
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import NamedTuple
+
+__all__ = ["FileUse", "Mention", "mention_values", "mention_words"]
+
+_WORD = re.compile(
+    r"""(?P<redirect>(?:>|\btee\s+(?:-a\s)?)\s*+["']?)?  # marks a file that the command writes
+        (?P<word>[^\s"'`;,=:()<>|&\[\]{}]++)""",
+    re.VERBOSE,
+)
+# A quoted string that is not the target of a redirect.
+_QUOTED = re.compile(r"""(?<!>)(?<!> )(["'])(?P<content>[^"'\n]{1,255}+)\1""")
+
+
+class Mention(NamedTuple):
+    """A text that counts as a path if a file or directory of that name exists."""
+
+    text: str
+    base: Path
+    """The directory that a relative path starts from."""
+    is_word: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class FileUse:
+    """How a deploy uses files. All paths are absolute."""
+
+    mentions: Collection[Mention] = field(default=(), repr=False)
+    """The planned values, and the words of the commands that will run."""
+    paths: Collection[Path] = field(default=(), repr=False)
+    """The files and directories that are known to be read, such as a file function's argument."""
+    unstated: str = ""
+    """Why the plan does not state all that the deploy does, such as ``a command runs``."""
+    code: str = field(default="", repr=False)
+    """A digest of the code, without comments and layout. It counts if the seals have no key."""
+    sources: Collection[Path] = ()
+    """Files and directories whose values the seals cover. Without a key they count by blob id."""
+    exempt: Collection[Path] = ()
+    """Files that don't count for lying in a covered directory: parsed code, var files, states."""
+    fetched: Collection[Path] = ()
+    """Directories with code from elsewhere. Their place varies, and their content is no secret."""
+
+
+def mention_values(values: Iterable[str], base: Path) -> Iterator[Mention]:
+    """Yield each whole value as a possible path."""
+    for value in values:
+        yield Mention(value, base)
+
+
+def mention_words(command: str, base: Path) -> Iterator[Mention]:
+    """Yield each word of a shell command as a possible path, except the files that it writes."""
+    for match in _WORD.finditer(command):
+        if not match["redirect"]:
+            yield Mention(match["word"], base, is_word=True)
+    for match in _QUOTED.finditer(command):
+        yield Mention(match["content"], base, is_word=True)
