@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from sluiceway.adapters.base import Workplace
+from sluiceway.model.effects import Effect
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,6 +25,8 @@ class Wrapping:
     code_types: tuple[str, ...]
     environment: Mapping[str, str] = field(default_factory=dict, repr=False)
     """The inputs and flags that the unit gives the tool, as environment variables."""
+    effects: tuple[Effect, ...] = ()
+    """What Terragrunt does in a deploy besides running the tool. They belong into the diff."""
 
     def remove_local_paths(self, text: str) -> str:
         """Replace the paths that differ between checkouts and between jobs."""
