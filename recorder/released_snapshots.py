@@ -2,7 +2,8 @@
 
 They contain the wording of reasons and notes, which may change in any version. And their rows of
 OpenTofu, Terraform and Pulumi have one edit for each changed key, whereas today's rows pair the
-items of a list by likeness. A stored row that differs only in these ways is still right.
+items of a list by likeness. They have no effects. A stored row that differs only in these ways is
+still right.
 """
 
 from pathlib import Path
@@ -34,7 +35,7 @@ def _choose(actual: StackSnapshot, stored: StackSnapshot | None) -> StackSnapsho
 
 
 def _extract_facts(result: dict[str, Any]) -> dict[str, Any]:
-    facts = {**result, "notes": len(result.get("notes", ()))}
+    facts = {**_omit(result, "effects"), "notes": len(result.get("notes", ()))}
     for key in ("reason", "driftReason"):
         if reason := result.get(key):
             names = _omit(reason["names"], *NAMES_WITH_WORDING)

@@ -117,8 +117,8 @@ def _build_result_data(result: StackResult, row: Row | None) -> dict[str, Any]:
         change.pop("computedKeys", None)
         change.pop("deferredKeys", None)
 
-    for problem in data.get("problems", ()):
-        del problem["text"]
+    for entry in (*data.get("problems", ()), *data.get("effects", ())):
+        del entry["text"]
     for key, reason in _get_reasons(result).items():
         data[key] = _build_reason_data(reason, row_names)
     if row:

@@ -67,6 +67,11 @@ class Effect:
         return self.kind in ("keep-on-destroy", "delete-on-destroy")
 
     @property
+    def is_destructive(self) -> bool:
+        """Whether data is lost. Reports treat it like a delete."""
+        return self.kind in ("delete-claims", "delete-contents")
+
+    @property
     def identity(self) -> tuple[str | tuple[str, ...], ...]:
         """The hashed fields. Effects are shown and hashed in this order."""
         lists = (tuple(sorted_unique(self.paths)), tuple(sorted_unique(self.objects)))

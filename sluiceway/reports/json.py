@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from sluiceway.model.changes import Change, Edit, Holder, Op, ShownValue, ValueLine
+from sluiceway.model.effects import Effect
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import AwaitedOutput, Row, count_changes
@@ -66,6 +67,7 @@ def row_document(row: Row) -> Document:
         drift=drift,
         driftChecked=row.drift_checked,
         driftReason=_reason_document(row.drift_reason),
+        effects=[_effect_document(effect) for effect in row.effects] or None,
         notes=list(row.notes),
         reason=_reason_document(row.reason),
         excused=row.excused or None,
@@ -113,6 +115,19 @@ def _common_object_keys(change: Change, op: Op) -> Document:
         "op": op,
         "changedKeys": list(sorted_unique(change.changed_keys)),
     }
+
+
+def _effect_document(effect: Effect) -> Document:
+    return _omit_none(
+        kind=effect.kind,
+        address=effect.address or None,
+        type=effect.type or None,
+        name=effect.name or None,
+        event=effect.event or None,
+        paths=list(sorted_unique(effect.paths)) or None,
+        objects=list(sorted_unique(effect.objects)) or None,
+        text=effect.describe(),
+    )
 
 
 def _edit_document(edit: Edit) -> Document:

@@ -10,6 +10,7 @@ from typing import Annotated, Any, Literal, NotRequired
 from typing_extensions import TypedDict
 
 from sluiceway.model.changes import EditOp, Op, Tracking, ValueRemark
+from sluiceway.model.effects import EffectKind
 from sluiceway.model.reasons import Detail, Kind
 from sluiceway.model.rows import Blocker, Outcome, State
 from sluiceway.reports.json_schema import Doc, generate_schema
@@ -200,6 +201,25 @@ class DriftDocument(TypedDict):
     valueLines: NotRequired[ValueLines]
 
 
+class EffectDocument(TypedDict):
+    """One thing that a deploy does apart from its changes. The hash covers it."""
+
+    kind: Annotated[EffectKind, Doc("What happens. Later versions may add kinds.")]
+    address: NotRequired[Annotated[str, Doc("The object that it concerns.")]]
+    type: NotRequired[
+        Annotated[str, Doc("The object's kind. For run, the type that autoDeploy has to name.")]
+    ]
+    name: NotRequired[
+        Annotated[str, Doc("The name of the code or the account. For files, the cause.")]
+    ]
+    event: NotRequired[Annotated[str, Doc("When the code runs, in the tool's word.")]]
+    paths: NotRequired[Paths]
+    objects: NotRequired[
+        Annotated[list[Address], Doc("Further objects that it concerns, such as volume claims.")]
+    ]
+    text: Annotated[str, Doc("What the other formats say about it. The wording may change.")]
+
+
 class AwaitedOutputDocument(TypedDict):
     """An output of another stack that a row waits for."""
 
@@ -271,6 +291,9 @@ class RowDocument(TypedDict):
     ]
     driftReason: NotRequired[
         Annotated[ReasonDocument, Doc("Why the drift check failed, if the preview did not.")]
+    ]
+    effects: NotRequired[
+        Annotated[list[EffectDocument], Doc("What else a deploy would do, if anything.")]
     ]
     notes: Annotated[list[str], Doc("Remarks for the reader. They are not hashed.")]
     reason: NotRequired[Annotated[ReasonDocument, Doc("Why the preview or the deploy failed.")]]

@@ -26,6 +26,7 @@ from sluiceway.reports.lines import INDENT, Line, Span, Style, make_line
 from sluiceway.reports.value_display import BlockLine
 from sluiceway.reports.view import (
     DRIFT_CHECK_FAILED,
+    EFFECTS_HEADING,
     MAX_STACKS_PER_COMMAND,
     ObjectView,
     RowView,
@@ -67,6 +68,7 @@ _PART_STYLES: Final[tuple[Style, ...]] = ("plain", "marked")
 _STACK_COLUMN = max(len(heading) for heading, _ in _STATE_HEADINGS.values()) + 2
 _OBJECT_COLUMN = 14
 _MESSAGE_COLUMN = 8
+_EFFECT_COLUMN = 6
 
 # Fields are aligned with the name of their object.
 _FIELD_DEPTH = _OBJECT_COLUMN // len(INDENT)
@@ -96,6 +98,7 @@ def row_lines(row: Row, *, seen: bool = False, hint: str = "") -> Iterator[Line]
     if shows_changes:
         yield from _change_lines(view)
         yield from _drift_lines(view)
+        yield from _effect_lines(view)
     for sentence in view.waits:
         yield _message_line(Span("Waits: ", "head"), sentence)
     if row.reason:
@@ -103,7 +106,7 @@ def row_lines(row: Row, *, seen: bool = False, hint: str = "") -> Iterator[Line]
     if row.drift_reason:
         yield from _reason_lines(row, row.drift_reason, prefix=f"{DRIFT_CHECK_FAILED}: ")
     yield from _done_lines(view)
-    for note in row.notes:
+    for note in view.notes:
         yield _message_line(Span("Note: ", "head"), note)
     if is_deployable(row) and not seen:
         yield make_line(Span("Hash: ", "head"), row.hash or "", depth=1, copyable=True)
@@ -196,6 +199,18 @@ def _drift_lines(view: RowView) -> Iterator[Line]:
     if view.row.drift:
         yield make_line(Span(view.drift_heading, "head"), depth=1)
         yield from _object_lines(view.drift, view.row.drift)
+
+
+def _effect_lines(view: RowView) -> Iterator[Line]:
+    if view.effects:
+        yield make_line(Span(EFFECTS_HEADING, "head"), depth=1)
+    for effect in view.effects:
+        sentence = make_visible(effect.describe())
+        spans = [Span("*   ", "update"), Span(sentence)]
+        if effect.is_destructive:
+            verb, space, rest = sentence.partition(" ")
+            spans = [Span(f"-   {verb.upper()}", "delete"), Span(space + rest)]
+        yield make_line(*spans, depth=1, hang=_EFFECT_COLUMN)
 
 
 def _object_lines(objects: Iterable[ObjectView], all_changes: Iterable[Change]) -> Iterator[Line]:

@@ -16,6 +16,8 @@ from functools import cached_property
 from typing import NamedTuple
 
 from sluiceway.model.changes import Change, Holder, ShownValue
+from sluiceway.model.effects import Effect
+from sluiceway.model.notes import REPEATS_EFFECT, get_note_id
 from sluiceway.model.order import sort_by_code_unit, sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import AwaitedOutput, Row, count_changes
@@ -39,6 +41,7 @@ MAX_STACKS_PER_COMMAND = 20
 """A deploy command for more stacks than this would be too long to review."""
 
 DRIFT_CHECK_FAILED = "Drift was not checked"
+EFFECTS_HEADING = "Effects:"
 
 _OP_ORDER = (*DESTRUCTIVE, "create", "update", "none")
 _STATE_LABELS = {"drift": "drifted", "in-sync": "in sync", "preview-failed": "preview failed"}
@@ -55,7 +58,8 @@ class RowView:
     """The content of a row, arranged for display.
 
     Each change is in exactly one of ``destructive``, ``others``, ``groups`` and ``relabelled``.
-    Objects are sorted by op, starting with deletes and replaces, and then by address.
+    Objects are sorted by op, starting with deletes and replaces, and then by address. Effects
+    start with the destructive ones too.
 
     With ``legacy``, the lines are those of the versions that had no groups, didn't put the cause of
     a replace first, and listed computed attributes.
@@ -66,7 +70,7 @@ class RowView:
         self.state = row.shown_state
         self.state_label = describe_state(self.state)
 
-        self.counts = summarize_changes(row.changes)
+        self.counts = summarize_changes(row.changes, row.effects)
         self.drift_summary = ""
         if row.drift:
             self.drift_summary = (
@@ -83,6 +87,8 @@ class RowView:
         self.drift = [
             ObjectView(change, is_drift=True) for change in _sort_for_display(row.drift or ())
         ]
+        self.effects = sorted(row.effects, key=lambda effect: not effect.is_destructive)
+        self.notes = [note for note in row.notes if get_note_id(note) != REPEATS_EFFECT]
 
     @property
     def rule_labels(self) -> list[str]:
@@ -232,8 +238,11 @@ def describe_state(state: str) -> str:
     return _STATE_LABELS.get(state, state)
 
 
-def summarize_changes(changes: Sequence[Change]) -> list[Count]:
-    """Count each kind of change that occurs, starting with deletes and replaces."""
+def summarize_changes(changes: Sequence[Change], effects: Sequence[Effect] = ()) -> list[Count]:
+    """Count each kind of change that occurs, starting with deletes and replaces.
+
+    Effects count only if they destroy something, or are enough to make a stack pending.
+    """
     totals = count_changes(changes)
     counts = [
         Count(format_count(totals[op], op), destructive=op in DESTRUCTIVE)
@@ -244,12 +253,17 @@ def summarize_changes(changes: Sequence[Change]) -> list[Count]:
         only_takeovers = all(change.tracking in (None, "import") for change in changes)
         noun = "takeover" if only_takeovers else "tracking change"
         counts.append(Count(format_count(totals["tracking"], noun)))
+    if losses := sum(effect.is_destructive for effect in effects):
+        counts.append(Count(format_count(losses, "destructive effect"), destructive=True))
+    if flags := sum(effect.is_work for effect in effects):
+        counts.append(Count(format_count(flags, "lifecycle change")))
     return counts
 
 
 def describe_losses(row: Row) -> str:
     """Return what a deploy would destroy, such as ``2 deletes, 1 replace``, or an empty string."""
-    return ", ".join(count.text for count in summarize_changes(row.changes) if count.destructive)
+    counts = summarize_changes(row.changes, row.effects)
+    return ", ".join(count.text for count in counts if count.destructive)
 
 
 def is_deployable(row: Row) -> bool:

@@ -16,6 +16,7 @@ from typing import Any, ClassVar, Literal
 from pydantic import BaseModel, ConfigDict, Field
 
 from sluiceway.model.changes import Change, Edit, EditOp, Holder, Op, ShownValue, Tracking
+from sluiceway.model.effects import Effect, EffectKind
 from sluiceway.model.notes import (
     CLUSTER_NOT_TIED,
     SHARED_OBJECTS,
@@ -136,6 +137,18 @@ class _StoredChange(Stored):
     deferred_keys: list[str] = []
 
 
+class _StoredEffect(Stored):
+    target = Effect
+
+    kind: EffectKind
+    address: str
+    type: str
+    name: str
+    event: str
+    paths: list[str]
+    objects: list[str]
+
+
 class _StoredReason(Stored):
     target = Reason
 
@@ -202,6 +215,7 @@ class StoredRow(Stored):
     auto_deploy: bool | None = None
     changed_outputs: list[str] = []
     target_name: str | None = None
+    effects: list[_StoredEffect] = []
     footprint: _StoredFootprint = Field(
         default_factory=lambda: _StoredFootprint(where="", addresses=[])
     )

@@ -12,6 +12,7 @@ from sluiceway.dashboard.body import Board, apply_scan, draw_row
 from sluiceway.dashboard.scan.shard_file import ShardFile, dump, load_as
 from sluiceway.dashboard.scan.stored_rows import Stored
 from sluiceway.model.changes import Change, ShownValue
+from sluiceway.model.effects import Effect
 from sluiceway.model.notes import SHARED_OBJECTS, VALUES_NOT_COVERED, Note, get_note_id
 from sluiceway.model.reasons import Reason
 from sluiceway.model.rows import Row
@@ -86,6 +87,7 @@ WHOLE = Row(
     reason=Reason("tool-error", "It failed", "Look", 1, "denied", {"object": "web"}),
     outcome="failed",
     done=("applied web",),
+    effects=(Effect("overwrite", "Job/shop/a", "Job", paths=("spec.replicas",)),),
 )
 
 
@@ -138,6 +140,8 @@ def changed(*path: str | int, to: object) -> str:
         (("changes", 0, "values", 0, "old"), 1),
         (("changes", 0, "values", 0, "more"), "1"),
         (("drift", 0, "holders"), [{}]),
+        (("effects", 0, "kind"), "nonsense"),
+        (("effects", 0, "old_values"), []),
         (("more",), None),
     ]
 )
@@ -181,8 +185,8 @@ def test_file_without_ids_opens_and_its_notes_are_recognised() -> None:
 def test_every_field_is_stored_except_those_with_values() -> None:
     models = [model for model in Stored.__subclasses__() if is_dataclass(getattr(model, "target", None))]
     omitted = {field.name for model in models for field in fields(model.target) if field.name not in model.model_fields}
-    assert "sides" in omitted
-    assert omitted <= {"sides", "value_lines", "has_values", "facts", "covers_values"}
+    assert {"sides", "old_values"} <= omitted
+    assert omitted <= {"sides", "value_lines", "has_values", "facts", "covers_values", "old_values"}
 
 
 def test_seconds_may_be_whole() -> None:
