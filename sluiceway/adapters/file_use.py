@@ -7,6 +7,7 @@ approval covers, by one rule for all tools.
 import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
+from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
@@ -19,6 +20,9 @@ _WORD = re.compile(
 )
 # A quoted string that is not the target of a redirect.
 _QUOTED = re.compile(r"""(?<!>)(?<!> )(["'])(?P<content>[^"'\n]{1,255}+)\1""")
+_PLACEHOLDER = re.compile(r"[%*?$]")
+_CHANGES_DIRECTORY = ("cd", "pushd", "-C")
+_MAX_BASES = 8
 
 
 class Mention(NamedTuple):
@@ -58,8 +62,23 @@ def mention_values(values: Iterable[str], base: Path) -> Iterator[Mention]:
 
 def mention_words(command: str, base: Path) -> Iterator[Mention]:
     """Yield each word of a shell command as a possible path, except the files that it writes."""
-    for match in _WORD.finditer(command):
-        if not match["redirect"]:
-            yield Mention(match["word"], base, is_word=True)
-    for match in _QUOTED.finditer(command):
-        yield Mention(match["content"], base, is_word=True)
+    words = [match["word"] for match in _WORD.finditer(command) if not match["redirect"]]
+    bases = [base]
+    for previous_word, word in pairwise(words):
+        if previous_word in _CHANGES_DIRECTORY and len(bases) < _MAX_BASES:
+            bases.append(bases[-1] / word)
+
+    words += [match["content"] for match in _QUOTED.finditer(command)]
+    for text in {part for word in words for part in _list_literal_parts(word)}:
+        for directory in bases:
+            yield Mention(text, directory, is_word=True)
+
+
+def _list_literal_parts(word: str) -> list[str]:
+    """Return the word, or ``sql/`` for ``sql/*.sql``, and ``run.sh`` for ``$DIR/run.sh``."""
+    pieces = _PLACEHOLDER.split(word)
+    if len(pieces) == 1:
+        # After `${DIR}`, the rest of the path is a word that starts with a slash.
+        return [word, word.lstrip("/")]
+    directory, slash, _ = pieces[0].rpartition("/")
+    return [word, directory + slash, pieces[-1].partition("/")[2]]

@@ -3,10 +3,9 @@
 Paths are relative to the top of the checkout, or without git to the project's root.
 """
 
-import hashlib
 import os
 import re
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Sequence
 from functools import cached_property
 from pathlib import Path
 from threading import Lock
@@ -17,7 +16,7 @@ from sluiceway.model.stacks import CONFIG_NAMES, Stack
 from sluiceway.processes import Runner
 from sluiceway.repo_files import real_path
 from sluiceway.runs.stack_files import FileClaim, list_file_claims
-from sluiceway.runs.tracked_files import TrackedFiles, read_tracked_files
+from sluiceway.runs.tracked_files import TrackedFiles, digest_ids, read_tracked_files
 
 TOOL_DIRECTORIES = frozenset(
     {".git", ".pulumi", ".terraform", ".terragrunt-cache", "__pycache__", "terraform.tfstate.d"}
@@ -30,12 +29,6 @@ _TOOL_PATH_MARKS = (".terra", ".pulumi", ".tfstate", "__pycache__")
 
 def is_state_or_lock_file(name: str) -> bool:
     return bool(_STATE_OR_LOCK_FILE.fullmatch(name))
-
-
-def digest_ids(ids: Iterable[tuple[str, str]]) -> str:
-    """Digest pairs of a path and its content's id."""
-    text = "\0".join(sorted(map("\0".join, ids)))
-    return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest()
 
 
 class Checkout:
@@ -84,7 +77,7 @@ class Checkout:
         fixed = list_fixed_segments(glob)
         prefix = "/".join(fixed) or "."
         for length in range(1, len(fixed) + 1):
-            if (parent := "/".join(fixed[:length])) in self.tracked.ids:
+            if self.tracked.ids.get(parent := "/".join(fixed[:length])):
                 return self.list_tracked(parent)
 
         candidates = self.list_tracked(prefix)

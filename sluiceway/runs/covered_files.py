@@ -26,9 +26,9 @@ from sluiceway.model.covered_files import CoveredFiles, PublicCode
 from sluiceway.model.effects import Effect
 from sluiceway.model.globs import glob_matches, list_fixed_segments
 from sluiceway.model.stacks import Stack
-from sluiceway.repo_files import read_first_bytes, real_path, with_real_parent
-from sluiceway.runs.checkout import TOOL_DIRECTORIES, Checkout, digest_ids, is_state_or_lock_file
-from sluiceway.runs.tracked_files import compute_blob_id
+from sluiceway.repo_files import read_regular_file, real_path, with_real_parent
+from sluiceway.runs.checkout import TOOL_DIRECTORIES, Checkout, is_state_or_lock_file
+from sluiceway.runs.tracked_files import compute_blob_id, digest_ids
 
 # Unlike the methods of Path, os.path doesn't raise for a string that is no path.
 # ruff: noqa: PTH112, PTH113, PTH114, PTH116
@@ -38,8 +38,10 @@ _MAX_PATH_LENGTH = 4096
 _JOB_ARTIFACT = re.compile(
     r".*(?:\.(?:tf)?plan|\.log|\.out)|(?:tf)?plan(?:\..*)?|gha-creds-.*|sluiceway-.*|report\..*"
 )
-_START_OF_JSON_REPORT = re.compile(rb'\{\s*"version": ?1,.*"stacks": ?\[', re.DOTALL)
-_SNIFFED_BYTES = 512
+_REPORT_SUFFIXES = (".html", ".json", ".md", ".txt", ".xml")
+# The start of the JSON, or the command with which every other format ends.
+_REPORT_MARK = re.compile(rb'\A\{\n  "version": 1,\n(?:  "repo.*\n)?  "stacks"|sluiceway deploy ')
+_MAX_REPORT_BYTES = 32 * 1024 * 1024
 
 _Stamp = tuple[int, int] | None
 
@@ -134,7 +136,7 @@ class _Selection:
             self._tracked.update(checkout.list_matching(checkout.at(glob)))
             for file in self._walk(start):
                 is_match = glob_matches(pattern, os.path.relpath(file, start))
-                if is_match and not self._is_own_report(file):
+                if is_match and not _is_own_report(file):
                     self._add_file(file)
 
     def add_mentioned(self, path: Path, mention: Mention) -> None:
@@ -190,7 +192,7 @@ class _Selection:
             return
         other_stacks = {real_path(checkout.root / stack.path) for stack in checkout.stacks}
         for file in self._walk(self._directory, other_stacks):
-            is_artifact = _JOB_ARTIFACT.fullmatch(file.name) or self._is_own_report(file)
+            is_artifact = _JOB_ARTIFACT.fullmatch(file.name) or _is_own_report(file)
             if not is_artifact and checkout.name(file) not in self._exempt:
                 self._add_file(file)
 
@@ -218,16 +220,6 @@ class _Selection:
             if not is_state_or_lock_file(file.name):
                 yield file
 
-    def _is_own_report(self, file: Path) -> bool:
-        """Check for a report of ours. It is still empty if this run's output is sent there."""
-        if self.checkout.name(file) in self.checkout.tracked.ids or not os.path.isfile(file):
-            return False
-        try:
-            start = read_first_bytes(file, _SNIFFED_BYTES)
-        except OSError:
-            return False
-        return not start or bool(_START_OF_JSON_REPORT.match(start))
-
     def _is_known_place(self, path: Path) -> bool:
         return path.is_relative_to(self.checkout.top) or self._find_fetched(path) is not None
 
@@ -253,7 +245,7 @@ class _Selection:
         ids = self.checkout.tracked.ids
         pairs = [(self._name_from_root(path), ids[path]) for path in self._tracked]
         pairs += [(self._name_untracked(file), id_) for file, id_ in self._untracked.items()]
-        return (digest_ids(pairs) if pairs else "") + self._digest_shared(())
+        return digest_ids(pairs) + self._digest_shared(())
 
     def digest_committed(self) -> str:
         """Digest only what a reader of the repo has anyway."""
@@ -316,6 +308,14 @@ class _Selection:
             return os.path.relpath(file, self.checkout.root)
         walked = [directory for directory in self._walked if file.is_relative_to(directory)]
         return str(file.relative_to(min(walked, default=file.parent)))
+
+
+def _is_own_report(file: Path) -> bool:
+    """Check for a report of Sluiceway. It is still empty if this run's output is sent there."""
+    if file.suffix not in _REPORT_SUFFIXES:
+        return False
+    content = read_regular_file(file, _MAX_REPORT_BYTES)
+    return content is not None and (not content or bool(_REPORT_MARK.search(content)))
 
 
 def _read_stamp(file: str) -> _Stamp:

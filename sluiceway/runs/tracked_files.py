@@ -38,7 +38,7 @@ class TrackedFiles:
     listing: bytes = field(default=b"", repr=False)
     """What ``git ls-files`` printed. Most previews need none of it, so it is parsed on demand."""
     current_ids: dict[str, str] = field(default_factory=dict)
-    """The ids of the files that may differ from the listing. That of a deleted file is empty."""
+    """The ids of the files that may differ from the listing."""
     reported: frozenset[str] = frozenset()
     """The files that ``git status`` reports."""
 
@@ -48,12 +48,8 @@ class TrackedFiles:
 
     @cached_property
     def ids(self) -> dict[str, str]:
-        """The blob id of each file, and the commit of each submodule."""
-        ids = self._listed_ids | self.current_ids
-        for path, current_id in self.current_ids.items():
-            if not current_id:
-                del ids[path]
-        return ids
+        """The blob id of each file, and the commit of each submodule. Empty if it is deleted."""
+        return self._listed_ids | self.current_ids
 
     @cached_property
     def modified(self) -> set[str]:
@@ -68,13 +64,14 @@ class TrackedFiles:
 
     def list_within(self, path: str) -> list[str]:
         """Return the file at ``path``, or the files below it. The top is ``.``."""
-        if path in self.ids:
+        if self.ids.get(path):
             return [path]
         paths = self._sorted_paths
         if path == ".":
             return paths
         # `0` is the character after the slash.
-        return paths[bisect_left(paths, f"{path}/") : bisect_left(paths, f"{path}0")]
+        below = paths[bisect_left(paths, f"{path}/") : bisect_left(paths, f"{path}0")]
+        return [path, *below] if path in self.ids else below
 
     def find_submodule(self, path: str) -> str | None:
         """Return the submodule that has ``path`` below it."""
@@ -113,6 +110,12 @@ def read_tracked_files(runner: Runner, top: Path) -> TrackedFiles:
     return TrackedFiles() if current_ids is None else TrackedFiles(listing, current_ids, reported)
 
 
+def digest_ids(ids: Iterable[tuple[str, str]]) -> str:
+    """Digest pairs of a path and its content's id. A deleted file counts as not being listed."""
+    text = "\0".join(sorted(f"{path}\0{id_}" for path, id_ in ids if id_))
+    return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest() if text else ""
+
+
 def compute_blob_id(file: Path) -> str:
     """Return the id that git gives these bytes, so that committing a file moves no hash."""
     try:
@@ -147,7 +150,7 @@ def _identify_suspects(
             files = read_tracked_files(runner, top / path)
             if not files.has_git:
                 return None
-            ids[path] = hashlib.sha256(ascii(sorted(files.ids.items())).encode()).hexdigest()
+            ids[path] = digest_ids(files.ids.items())
         else:
             ids[path] = ""
 
