@@ -98,7 +98,8 @@ class StackKeys(Options):
         default=[],
         description=(
             "Globs of other files that the stack uses, relative to the root; use `../` for the "
-            "rest of the checkout. A push that changes one of them previews the stack."
+            "rest of the checkout. A push that changes one of them previews the stack, and an "
+            "approval covers them."
         ),
         examples=[["base/**"]],
     )
@@ -226,7 +227,7 @@ class ScanKeys(Options):
         default=[],
         description=(
             "Globs of files that belong to no stack: a push that changes only these previews "
-            "nothing."
+            "nothing, and moves no hash."
         ),
         examples=[["docs/**", "**/*.md"]],
     )
