@@ -23,6 +23,7 @@ EffectKind = Literal[
     "delete-contents",
     "keep-on-destroy",
     "delete-on-destroy",
+    "add-outputs",
     "account",
     "files",
 ]
@@ -34,10 +35,14 @@ EffectKind = Literal[
 - ``delete-claims``: a StatefulSet loses the volume claims in ``objects``.
 - ``delete-contents``: a Namespace or CRD is deleted with everything in it.
 - ``keep-on-destroy``, ``delete-on-destroy``: ``lifecycle { destroy = false }`` is added or removed.
+- ``add-outputs``: the stack gets the new outputs in ``objects``.
 - ``account``: the deploy goes to the account ``name``.
 - ``files``: the plan does not state all that the deploy does, because of ``name``. The approval
   covers the stack's ``tracked`` files, or without git its ``directory``, as ``type`` says.
 """
+
+UNLESS_PRESENT = "unless it is still there"
+"""The event of a Job with a time to live. Whether it has expired must not move the hash."""
 
 _MAX_NAMES = 6
 
@@ -72,6 +77,11 @@ class Effect:
         return self.kind in ("delete-claims", "delete-contents")
 
     @property
+    def replaces_change(self) -> bool:
+        """Whether the hash has it instead of the change at its address, which comes and goes."""
+        return self.event == UNLESS_PRESENT
+
+    @property
     def identity(self) -> tuple[str | tuple[str, ...], ...]:
         """The hashed fields. Effects are shown and hashed in this order."""
         lists = (tuple(sorted_unique(self.paths)), tuple(sorted_unique(self.objects)))
@@ -81,8 +91,13 @@ class Effect:
         """Return what every format says about the effect. It is text, and needs escaping."""
         if self.kind == "run":
             subject = " ".join(filter(None, (self.type, self.name)))
-            owner = f" of {self.address}" if self.address else ""
-            return f"runs {subject}{owner}" + (f" ({self.event})" if self.event else "")
+            if self.address.startswith((f"{subject}.", f"{subject}/")):
+                subject = self.address
+            elif self.name and f".{self.type}." in f".{self.address}":
+                subject = f"{self.name} of {self.address}"
+            elif self.address:
+                subject += f" of {self.address}"
+            return f"runs {subject}" + (f" ({self.event})" if self.event else "")
         if self.kind == "files":
             return f"{self.name}, so the approval covers {_FILE_SCOPES.get(self.type, self.type)}"
 
@@ -100,6 +115,7 @@ _SENTENCES = {
     "delete-contents": "deletes {address} with everything in it",
     "keep-on-destroy": "marks {address} to be kept when it is destroyed",
     "delete-on-destroy": "no longer keeps {address} when it is destroyed",
+    "add-outputs": "adds outputs",
     "account": "deploys to the account {name}",
 }
 _FILE_SCOPES = {

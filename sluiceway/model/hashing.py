@@ -26,7 +26,9 @@ def diff_hash(diff: Diff) -> str:
 
 def canonical_json(diff: Diff) -> bytes:
     """Return the bytes that are hashed: UTF-8 JSON with sorted keys and no white space."""
-    document: dict[str, Any] = {"changes": _encode_changes(diff.changes), "stackId": diff.stack_id}
+    expiring = {effect.address for effect in diff.effects if effect.replaces_change}
+    changes = tuple(change for change in diff.changes if change.address not in expiring)
+    document: dict[str, Any] = {"changes": _encode_changes(changes), "stackId": diff.stack_id}
     if diff.drift:
         document["drift"] = _encode_changes(diff.drift)
     if diff.effects:

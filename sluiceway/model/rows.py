@@ -36,6 +36,13 @@ class Footprint:
     where: str = ""
     """Identifies the destination. Equal addresses mean the same object only if this is equal."""
     addresses: tuple[str, ...] = ()
+    alias: str = ""
+    """The destination's own id, if it was read. It is equal whichever setting leads there."""
+
+    @property
+    def places(self) -> tuple[str, ...]:
+        """Two stacks have the same destination if they have one of these in common."""
+        return (self.where, self.alias) if self.alias else (self.where,)
 
 
 @dataclass(frozen=True, slots=True)

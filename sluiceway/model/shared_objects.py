@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from itertools import product
 
 from sluiceway.model.notes import SHARED_OBJECTS, Note, get_note_id
 from sluiceway.model.order import sort_by_code_unit, sorted_unique
@@ -21,15 +22,15 @@ def build_sharing_notes(footprints: Mapping[str, Footprint]) -> dict[str, str]:
     owners: dict[tuple[str, str], list[str]] = defaultdict(list)
     for stack_id in sort_by_code_unit(footprints):
         footprint = footprints[stack_id]
-        for address in set(footprint.addresses):
-            owners[footprint.where, address].append(stack_id)
+        for place, address in product(footprint.places, set(footprint.addresses)):
+            owners[place, address].append(stack_id)
 
     notes: dict[str, str] = {}
     for stack_id, footprint in footprints.items():
         shared_addresses = set()
         sharing_stacks = set()
-        for address in footprint.addresses:
-            object_owners = owners[footprint.where, address]
+        for place, address in product(footprint.places, footprint.addresses):
+            object_owners = owners[place, address]
             if len(object_owners) > 1:
                 shared_addresses.add(address)
                 sharing_stacks.update(object_owners[:_MAX_OWNERS])

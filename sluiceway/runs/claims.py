@@ -93,4 +93,4 @@ def list_object_keys(row: Row) -> ObjectKeys:
     if not row.has_work or not (footprint.where or footprint.addresses):
         return frozenset()
     addresses = (*footprint.addresses, *(change.address for change in row.changes))
-    return frozenset((footprint.where, address) for address in addresses)
+    return frozenset((place, address) for place in footprint.places for address in addresses)

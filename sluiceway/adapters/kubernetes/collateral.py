@@ -22,6 +22,7 @@ from sluiceway.adapters.kubernetes.objects import (
     as_list,
     as_mapping,
     as_string,
+    format_address,
     is_built_in,
 )
 from sluiceway.model.facts import Collateral
@@ -107,10 +108,23 @@ def find_collateral(
     }
 
 
+def name_lost_claims(live: LiveObject, new: LiveObject | None) -> tuple[str, ...]:
+    """Return the claims that a StatefulSet loses by becoming ``new``, or by a delete if None."""
+    policy = (live, "whenDeleted") if new is None else (new, "whenScaled")
+    if not is_stateful_set(live) or not _deletes_claims(*policy):
+        return ()
+    kept = range(0) if new is None else _list_ordinals(new)
+    return tuple(
+        format_address("", CLAIM_KIND, live.namespace, f"{prefix}{ordinal}")
+        for prefix in _list_claim_prefixes(live)
+        for ordinal in _list_ordinals(live)
+        if ordinal not in kept
+    )
+
+
 def find_claim_ordinal(stateful_set: LiveObject, claim: LiveObject) -> int | None:
     """Return the number of the replica for which a StatefulSet made a claim, or None."""
-    for template in as_list(stateful_set.spec.get("volumeClaimTemplates")):
-        prefix = f"{as_string(get_at_path(template, ('metadata', 'name')))}-{stateful_set.name}-"
+    for prefix in _list_claim_prefixes(stateful_set):
         if match := re.fullmatch(f"{re.escape(prefix)}(0|[1-9][0-9]{{0,9}})", claim.name):
             return int(match[1])
     return None
@@ -175,21 +189,11 @@ class _Search:
     def find_scaled_away_claims(
         self, before: LiveObject, after: LiveObject
     ) -> list[LiveObject] | None:
-        if not is_stateful_set(before) or not _deletes_claims(after, "whenScaled"):
+        addresses = set(name_lost_claims(before, after))
+        if not addresses:
             return []
-        old, new = _list_ordinals(before), _list_ordinals(after)
-        if not old or (old[0] in new and old[-1] in new):
-            return []
-
         claims = self._list([Listing("v1", CLAIM_KIND, before.namespace)])
-        if claims is None:
-            return None
-        ordinals = [(claim, find_claim_ordinal(before, claim)) for claim in claims]
-        return [
-            claim
-            for claim, ordinal in ordinals
-            if ordinal is not None and ordinal in old and ordinal not in new
-        ]
+        return claims and [claim for claim in claims if claim.address in addresses]
 
     def _find_contents(self, live: LiveObject) -> list[LiveObject] | None:
         if live.is_namespace:
@@ -289,6 +293,11 @@ def _is_automatic(live: LiveObject) -> bool:
 def _deletes_claims(stateful_set: LiveObject, event: str) -> bool:
     path = ("persistentVolumeClaimRetentionPolicy", event)
     return bool(get_at_path(stateful_set.spec, path) == "Delete")
+
+
+def _list_claim_prefixes(stateful_set: LiveObject) -> Iterator[str]:
+    for template in as_list(stateful_set.spec.get("volumeClaimTemplates")):
+        yield f"{as_string(get_at_path(template, ('metadata', 'name')))}-{stateful_set.name}-"
 
 
 def _list_ordinals(stateful_set: LiveObject) -> range:

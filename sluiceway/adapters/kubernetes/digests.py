@@ -10,7 +10,7 @@ instead of replacing it.
 import hashlib
 import hmac
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Any
@@ -18,8 +18,10 @@ from typing import Any
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.kubernetes import kubeconfig
 from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
 from sluiceway.model.trees import convert_floats
+from sluiceway.processes.environment import SEAL_KEY
 
 KEY_CONFIG_MAP = "kube-root-ca.crt"
 """The ConfigMap whose uid is the key. It contains the certificate of the cluster's API."""
@@ -30,7 +32,7 @@ FALLBACK_NAMESPACE = "default"
 NO_KEY = Seals(
     None,
     f"this account can't get the ConfigMap {KEY_CONFIG_MAP} in the stack's namespace "
-    "or in default, and its uid is needed as the key",
+    f"or in default, and its uid is needed as the key. Let it get that, or set {SEAL_KEY}",
     tied=False,
 )
 
@@ -48,6 +50,11 @@ class SealInput:
     is_secret: bool = False
     salt: str = ""
     """The uid of the live Secret, which only accounts that may read Secrets know."""
+    old_secret: Mapping[str, Any] = field(default_factory=dict, repr=False)
+    """The values of a Secret that the deploy replaces. See ``old_values.py``."""
+
+    def serialise(self) -> bytes:
+        return canonical_json([self.tree, self.old_secret] if self.old_secret else self.tree)
 
 
 def seal_objects(key_uid: str, objects: Sequence[SealInput], user_key: str = "") -> Seals:
@@ -57,11 +64,12 @@ def seal_objects(key_uid: str, objects: Sequence[SealInput], user_key: str = "")
     Secrets, so Secrets get a key of their own. It is derived slowly from the values and the salts
     of all Secrets, which an attacker therefore has to guess all at once.
     """
-    key = "\n".join(filter(None, (user_key, key_uid))).encode()
-    if not key:
+    joined_keys = "\n".join(filter(None, (user_key, key_uid)))
+    if not joined_keys:
         return NO_KEY
 
-    contents = {sealed.address: canonical_json(sealed.tree) for sealed in objects}
+    key = joined_keys.encode()
+    contents = {sealed.address: sealed.serialise() for sealed in objects}
     salted_secrets = [
         contents[sealed.address] + sealed.salt.encode() for sealed in objects if sealed.is_secret
     ]
@@ -71,7 +79,7 @@ def seal_objects(key_uid: str, objects: Sequence[SealInput], user_key: str = "")
     for sealed in objects:
         object_key = secret_key if sealed.is_secret else key
         digests[sealed.address] = hmac.digest(object_key, contents[sealed.address], "sha256").hex()
-    return Seals(digests, tied=bool(key_uid))
+    return Seals(digests, tied=bool(key_uid), key=joined_keys)
 
 
 # A stack's Secrets are sealed again for each preview and for each equivalent seal.
@@ -107,6 +115,12 @@ def is_key_config_map(live: LiveObject) -> bool:
 def canonical_json(tree: Any) -> bytes:
     """Return JSON that depends only on the values in a tree, not on how they were written."""
     return json.dumps(convert_floats(tree), sort_keys=True, separators=(",", ":")).encode()
+
+
+def build_footprint(where: str, key_uid: str, addresses: Iterable[str]) -> Footprint:
+    """Return a footprint that also meets those of stacks with another context for this cluster."""
+    alias = hmac.digest(key_uid.encode(), b"footprint", "sha256").hex() if key_uid else ""
+    return Footprint(where, tuple(addresses), alias)
 
 
 def cluster_digest(workplace: Workplace, context: str | None, server: str | None = None) -> str:

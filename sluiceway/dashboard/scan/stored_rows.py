@@ -166,6 +166,7 @@ class _StoredFootprint(Stored):
 
     where: str
     addresses: list[str]
+    alias: str = ""
 
 
 class _StoredDestination(Stored):
