@@ -32,6 +32,8 @@ class Mention(NamedTuple):
     base: Path
     """The directory that a relative path starts from."""
     is_word: bool = False
+    needs_tracking: bool = False
+    """Whether it is passed over if git doesn't track it, as a job's credentials must be."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +50,8 @@ class FileUse:
     """A digest of the code, without comments and layout. It counts if the seals have no key."""
     sources: Collection[Path] = ()
     """Files and directories whose values the seals cover. Without a key they count by blob id."""
+    has_unnamed_sources: bool = False
+    """Whether such values come from files that can't be named, so that any may be a source."""
     exempt: Collection[Path] = ()
     """Files that don't count for lying in a covered directory: parsed code, var files, states."""
     fetched: Collection[Path] = ()

@@ -28,5 +28,7 @@ class CoveredFiles:
     """Set if the plan does not state all that the deploy does."""
     uncommitted: tuple[str, ...] = ()
     """The covered files that are modified or untracked, relative to the root."""
+    passed_over: tuple[str, ...] = ()
+    """The files that don't count because they need tracking, and git doesn't track them."""
     have_changed: Callable[[], bool] = field(default=lambda: False, repr=False, compare=False)
     """Checks for an edit since the preview. The deploy may follow a long prompt."""

@@ -33,7 +33,7 @@ _ADDED_COMMANDS = (
 )
 """Globs for the command lines that a recording without a scenario digest may lack."""
 
-_RECENTLY_ADDED_COMMANDS = ("git * ls-files *", "sops decrypt *")
+_RECENTLY_ADDED_COMMANDS = ("git * ls-files *", "sops decrypt *", "* state pull -no-color*")
 """Globs for those that a recording with a scenario digest may lack too."""
 
 _ADDED_ATTEMPTS = (

@@ -71,6 +71,7 @@ def cover_files(
         cache(lambda: _describe_public_code(selection)),
         effect=effect,
         uncommitted=tuple(selection.list_uncommitted()) if checkout.tracked.has_git else (),
+        passed_over=tuple(sorted(selection.passed_over)),
         have_changed=selection.watch() if will_deploy else lambda: False,
     )
 
@@ -95,7 +96,9 @@ def _find_mentioned(mentions: Iterable[Mention]) -> Iterator[tuple[Path, Mention
 
 def _describe_public_code(selection: "_Selection") -> PublicCode:
     checkout, stack, use = selection.checkout, selection.stack, selection.use
-    sources = _Selection(checkout, stack, FileUse(fetched=use.fetched))
+    sources = _Selection(checkout, stack, FileUse(exempt=use.exempt, fetched=use.fetched))
+    if use.has_unnamed_sources:
+        sources.add_scanned_files()
     for path in (*use.sources, *(checkout.root / name for name in stack.env_files)):
         sources.add_path(path)
 
@@ -118,6 +121,7 @@ class _Selection:
         self._tracked: set[str] = set()
         self._untracked: dict[Path, str] = {}
         """The id of each file's content."""
+        self.passed_over: set[str] = set()
         self._has_shared_files = False
         self._walked: set[Path] = set()
 
@@ -144,7 +148,11 @@ class _Selection:
         # Such a path is a program of this machine, or a file on the machine being deployed to.
         if mention.text.startswith("/") and not self._is_known_place(target):
             return
-        if not os.path.isdir(target):
+        tracked = self.checkout.tracked
+        is_untracked = tracked.has_git and self.checkout.name(target) not in tracked.ids
+        if mention.needs_tracking and (is_untracked or not self._is_known_place(target)):
+            self.passed_over.add(self._name_untracked(target))
+        elif not os.path.isdir(target):
             if not is_state_or_lock_file(path.name):
                 self._add_file(path)
         elif self._is_known_place(target) and target.name not in TOOL_DIRECTORIES:
