@@ -3,7 +3,8 @@
 ``adapter`` is the entry point, and calls ``preview``, ``drift``, ``deploy`` and ``outputs``:
 
 - ``init/``: checks a stack, decrypts its files, and runs ``tofu init`` in a private data directory
-- ``planner``, ``row`` and ``facts``: run the plans, and turn one of them into a row
+- ``planner``: runs the plans
+- ``row``, ``effects``, ``destroy_flags`` and ``facts``: turn one of them into a row
 - ``commands``: builds the command lines
 - ``output/``, ``diagnostics`` and ``errors``: parse what a command prints, and explain failures
 - ``plan/`` and ``drift_detection``: read the JSON of a saved plan

@@ -32,6 +32,7 @@ _CLI_ARGS_VARIABLES = ("TF_CLI_ARGS", "TF_CLI_ARGS_plan", "TF_CLI_ARGS_apply", "
 ALLOWED_CLI_ARGS = ("-parallelism", "-var", "-var-file", "-compact-warnings")
 
 _FIRST_TERRAFORM_WITH_SHOW_VARIABLES = (1, 15, 0)
+_FIRST_OPENTOFU_WITH_DESTROY_FLAG = (1, 12, 0)
 
 
 def check_cli_args(workplace: Workplace) -> None:
@@ -173,9 +174,13 @@ class Commands:
         command = replace(command, shown=as_text)
         return self._filter_cli_args(command, keep_variables=accepts_variables)
 
-    def apply(self, plan_file: Path, watch: Callable[[str], None]) -> Command:
+    def apply(
+        self, plan_file: Path, watch: Callable[[str], None], *, may_forget: bool = False
+    ) -> Command:
         """Build ``apply``. It needs the var files again, as a plan omits ephemeral variables."""
         flags = [*_AUTOMATION_FLAGS, "-json", "-lock-timeout=5m", *self._var_file_flags]
+        if may_forget:
+            flags.append("-suppress-forget-errors")
         command = self._build("apply", *flags, str(plan_file), plan_file=plan_file)
         return replace(command, watch=watch, writes=True, patient=True)
 
@@ -187,6 +192,12 @@ class Commands:
 
     def providers_schema(self) -> Command:
         return _unset(self._build_query("providers", "schema", "-json"), "TF_CLI_ARGS_providers*")
+
+    def can_forget(self, tool_version: object) -> bool:
+        """Check whether the tool knows ``lifecycle { destroy = false }`` in a resource."""
+        version = parse_version(tool_version)
+        is_recent = version is not None and version.numbers >= _FIRST_OPENTOFU_WITH_DESTROY_FLAG
+        return self.tool.program == "tofu" and is_recent
 
     def _show_accepts_variables(self, tool_version: object) -> bool:
         # Every supported OpenTofu does, and needs them to decrypt a plan.

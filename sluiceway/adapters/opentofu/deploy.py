@@ -8,7 +8,6 @@ from sluiceway.adapters.base import Plan, Workplace
 from sluiceway.adapters.builtin import expect_type
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
-from sluiceway.adapters.input_files import FILES_CHANGED
 from sluiceway.adapters.opentofu.errors import describe_state_problems, explain_failure
 from sluiceway.adapters.opentofu.init.initialise import InitialisedStack, initialise
 from sluiceway.adapters.opentofu.job_log.report import report_diagnostics
@@ -39,8 +38,7 @@ _APPLY_ABORTED = (
 def deploy(workplace: Workplace, plan: Plan) -> Deployed:
     """Apply exactly ``plan``, with the workspace and var files that it was made with."""
     saved_plan = expect_type(plan, SavedPlan)
-    # A preview keeps the plain plan only if the stack is in sync.
-    if not saved_plan.refreshed:
+    if not saved_plan.has_work:
         return Deployed()
 
     with initialise(replace(workplace, settings=saved_plan.settings)) as stack:
@@ -54,13 +52,17 @@ def _check_before_apply(stack: InitialisedStack, plan: SavedPlan) -> None:
         raise StepFailed(Failure(_STATE_WOULD_BE_LOST, refused=True))
     if file_sha256(plan.file) != plan.digest:
         raise StepFailed(Failure(PLAN_CHANGED, moved=True))
-    if plan.files_changed():
-        raise StepFailed(Failure(FILES_CHANGED, moved=True))
 
 
 def _apply(stack: InitialisedStack, plan: SavedPlan) -> Deployed:
     messages = Messages(stack.log, "5 minutes", stack.commands.originals)
-    command = stack.commands.apply(plan.file, messages.read_line)
+    # A destroy that forgets an object would end with an error, although the row said so.
+    may_forget = (
+        stack.workplace.stack.destroy
+        and stack.commands.can_forget(plan.tool_version)
+        and any(change.tracking == "forget" for change in plan.changes)
+    )
+    command = stack.commands.apply(plan.file, messages.read_line, may_forget=may_forget)
     try:
         outcome = stack.workplace.runner.run(command)
     except BaseException:
@@ -126,7 +128,7 @@ def check_plan_is_stable(workplace: Workplace, plan: Plan) -> None:
     second_values = {**second.sealed_values, **second.sealed_inputs}
     for name, value in first_values.items():
         if name in second_values and second_values[name] != value:
-            raise StepFailed(_explain_unstable(name, is_change=name in first.sealed_values))
+            raise StepFailed(_explain_unstable(name, first))
 
 
 def _plan_again(workplace: Workplace) -> SavedPlan:
@@ -137,8 +139,8 @@ def _plan_again(workplace: Workplace) -> SavedPlan:
         return expect_type(build_preview(planner.repeat_refreshing_plan()).plan, SavedPlan)
 
 
-def _explain_unstable(name: str, *, is_change: bool) -> Reason:
-    if is_change:
+def _explain_unstable(name: str, plan: SavedPlan) -> Reason:
+    if name in plan.sealed_values:
         next_step = (
             "Remove plantimestamp(), or the data source whose result keeps changing, "
             "from its arguments. Or add that argument to ignore_changes."
@@ -149,4 +151,5 @@ def _explain_unstable(name: str, *, is_change: bool) -> Reason:
             "its inputs. Make this input the same in every plan."
         )
     what = f"Two plans in a row give {name} different values, so it can't be approved"
+    next_step += f" {plan.way_out}"
     return Reason("tool-error", what, next_step, detail="random-render", names={"object": name})

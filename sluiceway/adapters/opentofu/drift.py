@@ -71,11 +71,16 @@ def _separate_code_from_drift(planner: Planner) -> PreviewWithDrift:
     outline = run.messages.outline
     repair = build_preview(run)
     drift = find_drift(run)
-    is_pending = bool(repair.diff.changes)
+    is_pending = repair.diff.has_work
     blocker = None
 
     if not repair.diff.changes:
-        if planner.keep and outline.has_drift and _code_differs(planner):
+        if (
+            planner.keep
+            and not repair.diff.effects
+            and outline.has_drift
+            and _code_differs(planner)
+        ):
             repair = mark_as_upkeep(repair)
     elif repair.hash_with(drift) == workplace.approved:
         # This very plan was approved, so an estimate is enough, and saves the plain plan.
@@ -92,10 +97,12 @@ def _separate_code_from_drift(planner: Planner) -> PreviewWithDrift:
         if not drift and (blocker or only_drift_destroys):
             drift = find_drifted_inputs(run)
 
+    is_pending = is_pending or any(effect.is_work for effect in repair.diff.effects)
     return PreviewWithDrift(
         repair.diff if is_pending else Diff(workplace.stack.id),
         shape=repair.shape,
         seals=repair.seals,
+        files=repair.files,
         hindrance=blocker,
         facts=repair.facts,
         inputs=repair.inputs,

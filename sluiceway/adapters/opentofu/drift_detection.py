@@ -87,7 +87,7 @@ def find_drifted_inputs(run: PlanRun) -> tuple[Change, ...]:
         paths = []
         for difference in _find_differences(run, entry):
             is_read = bool(difference.path) and difference.path[0] in read_names
-            if is_read and not _is_only_normalised(difference, None):
+            if is_read and not _is_only_normalised(difference):
                 paths.append(difference)
         if paths:
             sides = _read_kept_sides(run, entry, paths)
@@ -126,7 +126,7 @@ def _find_overwritten_paths(run: PlanRun, entry: Tree, repair: PlannedChange) ->
     overwritten: dict[Path, ChangedPath] = {}
     for difference in _find_differences(run, entry):
         path = difference.path
-        if _is_only_normalised(difference, writes.get(path)):
+        if _is_only_normalised(difference) and not _is_restored(difference, repair, writes):
             continue
 
         enclosing_write = _find_enclosing_write(path, writes)
@@ -159,13 +159,30 @@ def _find_enclosing_write(path: Path, writes: Mapping[Path, ChangedPath]) -> Cha
     return None
 
 
-def _is_only_normalised(difference: ChangedPath, write: ChangedPath | None) -> bool:
+def _is_restored(
+    difference: ChangedPath, repair: PlannedChange, writes: Mapping[Path, ChangedPath]
+) -> bool:
+    """Check whether the provider goes back to the old form because it sees a difference.
+
+    A replace writes everything anew, and an update may turn an empty value into null on its way.
+    """
+    write = writes.get(difference.path)
+    if write is None or not write.is_known:
+        return False
+    if canonical_string(write.sides.after) != canonical_string(difference.sides.before):
+        return False
+    if repair.change.op == "replace":
+        return write_path(write.path) in repair.change.replace_keys
+    return not _is_null_against_empty(write) or all(map(_is_null_against_empty, writes.values()))
+
+
+def _is_null_against_empty(changed: ChangedPath) -> bool:
+    return all(value in (None, "", [], {}) for value in changed.sides.values[:2])
+
+
+def _is_only_normalised(difference: ChangedPath) -> bool:
     """Check whether the provider only reformatted a value, as is common after a create."""
     before, after = difference.sides.before, difference.sides.after
-
-    # If the plan restores the old form, the provider considers the two different.
-    if write and write.is_known and canonical_string(write.sides.after) == canonical_string(before):
-        return False
     if before is None or after is None:
         return before in _EMPTY_VALUES and after in _EMPTY_VALUES
     document = _normalise_json(before)

@@ -2,19 +2,13 @@
 
 from sluiceway.adapters.json_trees import as_mapping, as_string, get_child
 from sluiceway.adapters.opentofu.code.configuration import INSTANCE_KEY
-from sluiceway.adapters.opentofu.drift_detection import find_drift
 from sluiceway.adapters.opentofu.plan.changes import PlannedChange
 from sluiceway.adapters.opentofu.plan.secrets import prior_resources
-from sluiceway.adapters.opentofu.plan.unstated import Provisioners, find_deferred_reads
 from sluiceway.adapters.opentofu.planner import PlanRun
-from sluiceway.adapters.opentofu.wrapping import get_wrapping
 from sluiceway.model.facts import Facts
-from sluiceway.model.order import sorted_unique
 
 NO_CHANGES = Facts(is_first_deploy=True)
 """The facts of an empty plan. It is not read, so we can't tell whether there is a state."""
-
-_PROGRAM_DATA_SOURCE = "external"
 
 # Deleting one of these deletes objects in a cluster, which the state doesn't list.
 _CONTAINER_TYPES = ("helm_release", "kubernetes_namespace", "kubernetes_namespace_v1")
@@ -22,21 +16,9 @@ _MANIFEST_TYPES = ("kubernetes_manifest", "kubectl_manifest")
 _CONTAINER_KINDS = ("Namespace", "CustomResourceDefinition")
 
 
-def find_facts(run: PlanRun, provisioners: Provisioners) -> Facts:
-    code_types = [
-        planned.change.type
-        for planned in run.content.changes
-        if planned.is_action or provisioners.may_run_for(planned)
-    ]
-    if any(node.head[1] == _PROGRAM_DATA_SOURCE for node in find_deferred_reads(run.content.tree)):
-        code_types.append(_PROGRAM_DATA_SOURCE)
-    if wrapping := get_wrapping(run.stack.workplace):
-        code_types += wrapping.code_types
-
+def find_facts(run: PlanRun) -> Facts:
     return Facts(
         is_first_deploy=not _was_deployed(run),
-        code_types=sorted_unique(code_types),
-        overwritten=sorted_unique(change.address for change in find_drift(run)),
         collateral={
             planned.change.address: None
             for planned in run.content.changes

@@ -1,7 +1,7 @@
 """Runs and reads the plans of a stack, each at most once.
 
 The plain plan (``-refresh=false``) compares the code with the state, and reads no object. The
-refreshing plan reads every object first. Only the refreshing plan is ever applied.
+refreshing plan reads every object first. The plain plan is applied only if it is empty.
 """
 
 from collections.abc import Iterator
@@ -150,7 +150,8 @@ class PlanRun:
     @lazy
     def configuration(self) -> Configuration:
         """The code that the plan was made from."""
-        scopes = [scope for scope, _ in configured_modules(self.content.tree)]
+        plan = self.content.tree
+        scopes = [scope for scope, _ in configured_modules(plan)] if plan else None
         return load_configuration(self.stack.commands, scopes)
 
     def _report_diagnostics(self, *, plan_is_masked: bool) -> None:

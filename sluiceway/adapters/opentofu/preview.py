@@ -21,6 +21,7 @@ from sluiceway.adapters.opentofu.row import build_preview
 from sluiceway.adapters.opentofu.shared_objects import check_nothing_is_shared
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.hashing import diff_hash
+from sluiceway.model.notes import REPEATS_EFFECT, Note
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import ToolDiff
 from sluiceway.model.rows import field_paths
@@ -77,7 +78,14 @@ def _choose_plan(planner: Planner) -> tuple[PlanRun, Preview]:
     run = planner.refreshing_plan()
     pending = build_preview(run)
     if not pending.diff.changes:
-        return run, pending if expects_changes else mark_as_upkeep(pending)
+        # If only `destroy = false` changes, a refresh would write more than the row says.
+        if pending.diff.has_work and not planner.code_differs_from_state():
+            plain = planner.plain_plan()
+            return plain, build_preview(plain)
+        upkeep = mark_as_upkeep(pending)
+        if pending.diff.has_work or (expects_changes and upkeep.hash_with() != workplace.approved):
+            return run, pending
+        return run, upkeep
 
     # Unless this very plan was approved, find out which of its changes the code asks for.
     drift = find_drift(run)
@@ -139,7 +147,8 @@ def _describe_overwritten_drift(drift: Sequence[Change]) -> str:
         paths = join_names(field_paths(change.changed_keys, change.edits), _MAX_NAMES)
         descriptions.append(f"{change.address} ({paths or 'deleted'})")
     objects = join_names(descriptions, _MAX_NAMES)
-    return f"this deploy also overwrites changes made outside the code: {objects}"
+    note = f"this deploy also overwrites changes made outside the code: {objects}"
+    return Note(note, REPEATS_EFFECT)
 
 
 def show_tool_diff(workplace: Workplace) -> ToolDiff:

@@ -49,8 +49,9 @@ _KIND_BY_PREFIX = {
 
 
 class Node(NamedTuple):
-    """A top-level block, or just one of its attributes if ``attribute`` is set.
+    """A top-level block, or just one of its arguments if ``attribute`` is set.
 
+    An argument is an attribute, or the nested blocks for which ``name_argument`` gives that name.
     The head of a local is ``("local", name)``. The head of a provider ends with its alias.
     The ``repr`` of a node goes into the seal, so the class and its fields must keep their names.
     """
@@ -127,11 +128,14 @@ class Configuration:
         name = node.attribute
         if not name:
             return blocks
-        return [
-            Block(attributes={name: block.attributes[name]})
-            for block in blocks
-            if name in block.attributes
-        ]
+
+        parts = []
+        for block in blocks:
+            if name in block.attributes:
+                parts.append(Block(attributes={name: block.attributes[name]}))
+            if nested := [inner for inner in block.blocks if name_argument(inner) == name]:
+                parts.append(Block(blocks=nested))
+        return parts
 
     def attributes(self, node: Node) -> Iterator[tuple[str, Expression]]:
         """Yield the attributes of a node, at any depth, whose value can end up in a resource."""
@@ -153,13 +157,15 @@ class Configuration:
                 return block.text(name)
         return ""
 
-    def find_reachable(self, roots: Iterable[Node]) -> ReachableCode:
+    def find_reachable(self, roots: Iterable[Node], *, enters_data: bool = True) -> ReachableCode:
         """Return ``roots`` and all the code that their values are computed from.
 
         The search records a reference to a resource, but does not enter the resource's code.
+        Without ``enters_data``, that holds for data sources too.
         """
         reachable = ReachableCode(nodes=set(), reads=set())
         pending = list(roots)
+        boundaries = ("resource",) if enters_data else ("resource", "data")
         while pending:
             node = pending.pop()
             if node in reachable.nodes:
@@ -171,7 +177,7 @@ class Configuration:
             for reference in self._references[node]:
                 if reference.target.kind in ("resource", "data"):
                     reachable.reads.add(reference)
-                if reference.target.kind != "resource":
+                if reference.target.kind not in boundaries:
                     pending.append(reference.target)
         return reachable
 
@@ -254,6 +260,17 @@ class Configuration:
         if module not in self._indexes:
             self._indexes[module] = _build_index(module)
         return self._indexes[module]
+
+
+def name_argument(nested: Block) -> str:
+    """Return the argument that a nested block belongs to. Provisioners are grouped by event."""
+    if nested.type == "provisioner":
+        return name_provisioners("destroy" if "destroy" in nested.text("when") else "create")
+    return nested.labels[0] if nested.type == "dynamic" and nested.labels else nested.type
+
+
+def name_provisioners(event: str) -> str:
+    return f"provisioner {event}"
 
 
 def _build_index(module: Module) -> dict[Head, list[Block]]:

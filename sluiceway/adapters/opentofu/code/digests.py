@@ -12,6 +12,7 @@ import json
 from dataclasses import dataclass, field
 
 from sluiceway.adapters.opentofu.code import hcl
+from sluiceway.adapters.opentofu.code.configuration import Configuration
 from sluiceway.adapters.opentofu.code.hcl import Block, Expression
 from sluiceway.adapters.opentofu.code.lexer import Token
 from sluiceway.adapters.opentofu.code.modules import Module, is_override, parse_body
@@ -21,6 +22,17 @@ from sluiceway.adapters.private_files import file_sha256
 def digest(value: object) -> str:
     """Return the SHA-256 of nested strings, lists and tuples."""
     return hashlib.sha256(ascii(value).encode()).hexdigest()
+
+
+def configuration_digest(configuration: Configuration) -> str:
+    # Several calls can share a module, which is digested only once.
+    modules = {module for module in configuration.modules.values() if module is not None}
+    digests = {module: module_digest(module) for module in modules}
+    by_scope = [
+        (scope, digests[module] if module else "")
+        for scope, module in configuration.modules.items()
+    ]
+    return digest(sorted(by_scope))
 
 
 def module_digest(module: Module) -> str:

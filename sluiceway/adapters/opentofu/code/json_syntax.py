@@ -29,6 +29,12 @@ _TOP_LEVEL_BLOCKS = {
     "removed": 0,
 }
 _BLOCKS_IN_TERRAFORM = {"backend": 1, "cloud": 0, "state_store": 1, "encryption": 0}
+_BLOCKS_IN_RESOURCE = {"provisioner": 1, "lifecycle": 0}
+_NESTED_BLOCKS = {
+    "terraform": _BLOCKS_IN_TERRAFORM,
+    "resource": _BLOCKS_IN_RESOURCE,
+    "removed": _BLOCKS_IN_RESOURCE,
+}
 
 
 class _JsonObject(tuple[tuple[str, Any], ...]):
@@ -71,7 +77,7 @@ def _build_block(
             attributes.setdefault(name, []).extend(_to_native_tokens(value))
             continue
 
-        inner_label_counts = _BLOCKS_IN_TERRAFORM if name == "terraform" else {}
+        inner_label_counts = _NESTED_BLOCKS.get(name, {})
         for inner_labels, inner_body in _iter_labelled_bodies(value, label_counts[name]):
             block.blocks.append(_build_block(name, inner_labels, inner_body, inner_label_counts))
 

@@ -76,24 +76,27 @@ class PossibleStrings:
             if starts_template(token):
                 yield from reader.expand_template(index)
 
-    def files_read(self, node: Node, expression: Expression, only: str = "") -> Iterator[str]:
-        """Yield each path that ``file()`` or a related function can be called with.
+    def evaluate(self, node: Node, expression: Expression) -> set[str]:
+        """Return the strings in the value of an expression of ``node``."""
+        reader = _ExpressionReader(self, node, expression, depth=0)
+        return reader.read_range(0, len(reader.tokens))
 
-        ``only`` limits the search to the function of that name.
-        """
+    def files_read(self, node: Node, expression: Expression) -> Iterator[tuple[str, str]]:
+        """Yield the name of each file function, with each path that it can be called with."""
         reader = _ExpressionReader(self, node, expression, depth=0)
         for index, token in enumerate(reader.tokens):
             if not reader.is_call(index) or not _FILE_FUNCTION.fullmatch(token.text):
                 continue
-            if only and token.text != only:
-                continue
 
             if token.text == "fileset":
                 directories, patterns = reader.read_arguments(index, count=2)
-                for directory, pattern in product(directories, _replace_wildcards(patterns)):
-                    yield f"{directory}/{pattern}"
+                for directory, pattern in product(
+                    directories or {UNKNOWN}, _replace_wildcards(patterns or {UNKNOWN})
+                ):
+                    yield token.text, f"{directory}/{pattern}"
             else:
-                yield from reader.read_arguments(index, count=1)[0]
+                for path in reader.read_arguments(index, count=1)[0] or {UNKNOWN}:
+                    yield token.text, path
 
     def module_path(self, node: Node) -> str:
         """Return the value of ``path.module`` in the code of ``node``."""

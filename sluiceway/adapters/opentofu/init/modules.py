@@ -8,7 +8,7 @@ random path, which would cause a change in every job, so the modules are moved t
 import json
 import os
 import shutil
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -58,8 +58,17 @@ def keep_fetched_modules(commands: Commands) -> None:
     _write_manifest(private_directory, records)
 
 
-def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configuration:
-    """Load the code of the modules at ``scopes``, in which callers must come first."""
+def list_installed_modules(commands: Commands) -> list[Module]:
+    """Return the local modules and the fetched ones, without parsing the latter."""
+    modules = {real_path(module.directory): module for module in commands.modules}
+    for record in read_installed_modules(commands.data_directory / "modules").values():
+        directory = real_path(commands.root_module.directory / record["Dir"])
+        modules.setdefault(directory, Module(directory, commands.tool.suffixes))
+    return list(modules.values())
+
+
+def load_configuration(commands: Commands, scopes: Iterable[Scope] | None) -> Configuration:
+    """Load the modules at ``scopes``, in which callers come first, or else all that are called."""
     root = commands.root_module
     records = read_installed_modules(commands.data_directory / "modules")
     modules_by_directory = {real_path(module.directory): module for module in commands.modules}
@@ -67,7 +76,7 @@ def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configura
     # The configuration is needed to read the sources, so `modules` is filled after creating it.
     modules: dict[Scope, Module | None] = {(): root}
     configuration = Configuration(modules)
-    for scope in scopes:
+    for scope in _walk_calls(configuration, ()) if scopes is None else scopes:
         if not scope:
             continue
         caller_scope, call_name = scope[:-1], scope[-1]
@@ -85,6 +94,14 @@ def load_configuration(commands: Commands, scopes: Iterable[Scope]) -> Configura
         module = Module(directory, commands.tool.suffixes)
         modules[scope] = modules_by_directory.setdefault(directory, module)
     return configuration
+
+
+def _walk_calls(configuration: Configuration, scope: Scope) -> Iterator[Scope]:
+    """Yield the scopes below ``scope``. The caller loads each module before the walk goes on."""
+    for node in configuration.nodes("module"):
+        if node.scope == scope:
+            yield (*scope, node.head[1])
+            yield from _walk_calls(configuration, (*scope, node.head[1]))
 
 
 def _move_package(package: Path, target: Path) -> None:

@@ -225,7 +225,7 @@ def _serialise_sealed_values(entry: Tree, op: Op, paths: tuple[ChangedPath, ...]
         values.append({name: value for name, value in after.items() if value is not None})
         values.append(_normalise_marks(sides.after_unknown))
         values.append(_normalise_marks(sides.after_sensitive))
-    if op in ("delete", "replace"):
+    if op in ("delete", "replace") or "forget" in change["actions"]:
         # The approval is for this object, not for a later one with the same address.
         values.append(get_child(sides.before, "id"))
     if op == "update":

@@ -11,8 +11,9 @@ from sluiceway.adapters.json_trees import (
     get_child,
 )
 from sluiceway.adapters.opentofu.plan.changes import PlannedChange
+from sluiceway.adapters.opentofu.plan.provisioners import Provisioners
 from sluiceway.adapters.opentofu.plan.secrets import prior_resources
-from sluiceway.adapters.opentofu.plan.unstated import Provisioners
+from sluiceway.model.notes import REPEATS_EFFECT, Note
 from sluiceway.model.text import join_names
 
 _MAX_NAMES = 3
@@ -44,8 +45,9 @@ def describe_plan(
         matching = [planned for planned in replaces if _get_steps(planned) == steps]
         yield from _note_about(matching, order)
 
-    provisioned = [planned for planned in changes if provisioners.may_run_for(planned)]
-    yield from _note_about(provisioned, "runs a provisioner, which can execute commands")
+    provisioned = [planned for planned in changes if provisioners.list_for(planned)]
+    for note in _note_about(provisioned, "runs a provisioner, which can execute commands"):
+        yield Note(note, REPEATS_EFFECT)
 
 
 def describe_failing_checks(plan: Tree) -> Iterator[str]:

@@ -7,7 +7,7 @@ variable in plain text, so it stays in a private directory and is deleted after 
 import json
 import zipfile
 import zlib
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Self
@@ -24,7 +24,6 @@ class SavedPlan:
     file: Path
     digest: str = field(repr=False)
     """The digest of the file, taken right after ``plan`` wrote it."""
-    refreshed: bool
     settings: Mapping[str, SettingValue] = field(default_factory=dict, repr=False)
     """The values of ``set``. The apply needs them again, as the file lacks ephemeral variables."""
     changes: tuple[Change, ...] = ()
@@ -32,8 +31,11 @@ class SavedPlan:
     """The values of each change that an approval covers, by address."""
     sealed_inputs: Mapping[str, str] = field(default_factory=dict, repr=False)
     """The other values that an approval covers, by name."""
-    files_changed: Callable[[], bool] = lambda: False
-    """Checks whether a file that the approval covers was edited after the plan."""
+    way_out: str = ""
+    """What to do if the hash doesn't last, and the code can't be edited."""
+    tool_version: object = None
+    has_work: bool = True
+    """False for the plain plan of a stack that is in sync, which is not applied."""
 
     def __enter__(self) -> Self:
         return self
@@ -46,7 +48,7 @@ def read_plan_lineage(plan_file: Path) -> str | None:
     """Return the lineage of the plan's state, or None if the file is encrypted or unreadable."""
     if plan_file.exists() and plan_file.stat().st_size == 0:
         return ""
-    state = _read_embedded_state(plan_file)
+    state = read_embedded_state(plan_file)
     return None if state is None else parse_lineage(state)
 
 
@@ -76,7 +78,7 @@ def switches_provider(plan_file: Path, state: bytes) -> bool:
     A plan without a refresh doesn't list that as a change. It only appears in the plan's own copy
     of the state, which can't be read if it is encrypted.
     """
-    planned_providers = _parse_providers(_read_embedded_state(plan_file))
+    planned_providers = _parse_providers(read_embedded_state(plan_file))
     return any(
         planned_providers.get(resource, providers) != providers
         for resource, providers in _parse_providers(state).items()
@@ -104,9 +106,10 @@ def _parse_providers(state: bytes | None) -> dict[str, set[str]]:
     return providers_by_resource
 
 
-def _read_embedded_state(plan_file: Path) -> bytes | None:
+def read_embedded_state(plan_file: Path, name: str = "tfstate") -> bytes | None:
+    """Return the state after the refresh or, as ``tfstate-prev``, the one that is stored."""
     try:
         with zipfile.ZipFile(plan_file) as archive:
-            return archive.read("tfstate")
+            return archive.read(name)
     except (OSError, KeyError, EOFError, zipfile.BadZipFile, zlib.error):
         return None

@@ -1,8 +1,7 @@
 """Finds what a deploy does that its plan doesn't state.
 
-A plan has no value for an argument that is unknown or write-only, and doesn't list the commands of
-provisioners or the results of data sources that are read during the apply. This module finds those
-cases by comparing the plan with the code.
+A plan has no value for an argument that is unknown or write-only, and lacks the results of data
+sources that are read during the apply. This module finds those by comparing the plan with the code.
 """
 
 from collections.abc import Iterator, Sequence
@@ -17,20 +16,17 @@ from sluiceway.adapters.json_trees import (
     get_child,
 )
 from sluiceway.adapters.opentofu.code.configuration import (
-    INSTANCE_KEY,
     Configuration,
     Node,
     Scope,
     parse_scope,
 )
 from sluiceway.adapters.opentofu.code.hcl import Block, Quoted
-from sluiceway.adapters.opentofu.plan.changes import PlannedChange
 
 # These are not attributes of the object. `//` is a comment in a `.tf.json` file.
 _META_ARGUMENTS = frozenset(
-    {"count", "for_each", "provider", "depends_on", "lifecycle", "connection", "//"}
+    {"count", "for_each", "provider", "depends_on", "lifecycle", "provisioner", "connection", "//"}
 )
-_OPS_WITH_PROVISIONERS = ("create", "replace", "delete")
 
 
 # The code behind a plan
@@ -78,7 +74,7 @@ def list_argument_names(configuration: Configuration, node: Node) -> set[str]:
     for block in configuration.blocks(node):
         names.update(block.attributes)
         names.update(name for name, _ in _nested_blocks(block))
-    return names
+    return names - _META_ARGUMENTS
 
 
 def is_argument(blocks: Sequence[Block], name: str) -> bool:
@@ -124,22 +120,21 @@ def _blocks_set_unknown_value(blocks: Sequence[Block], marks: Any) -> bool:
     return False
 
 
-def may_set_write_only(configuration: Configuration, entry: Tree) -> bool:
-    """Check whether the code sets an argument that is null in the plan, as write-only ones are."""
+def find_missing_arguments(configuration: Configuration, entry: Tree) -> set[str]:
+    """Return the arguments that set something that is null in the plan, as write-only ones are."""
+    node = get_node(entry)
     after = get_child(entry.get("change"), "after")
-    return any(
-        _sets_missing_value(block, [after], ignored=_META_ARGUMENTS)
-        for block in configuration.blocks(get_node(entry))
-    )
+    return {
+        name
+        for name in list_argument_names(configuration, node)
+        for part in configuration.blocks(node._replace(attribute=name))
+        if _sets_missing_value(part, [after])
+    }
 
 
-def _sets_missing_value(
-    block: Block, instances: Sequence[Any], ignored: frozenset[str] = frozenset()
-) -> bool:
+def _sets_missing_value(block: Block, instances: Sequence[Any]) -> bool:
     """Compare a block with ``instances``, the plan's values for the blocks of its type."""
     for name, expression in block.attributes.items():
-        if name in ignored:
-            continue
         is_set_to_null = expression == ("null",) and not isinstance(expression[0], Quoted)
         if not is_set_to_null and all(get_child(values, name) is None for values in instances):
             return True
@@ -165,57 +160,3 @@ def _nested_blocks(block: Block) -> Iterator[tuple[str, Block]]:
                 yield nested.labels[0], content
         else:
             yield nested.type, nested
-
-
-# Provisioners
-
-
-class Provisioners:
-    """Finds the changes that run a provisioner, which can execute any command."""
-
-    def __init__(self, plan: Tree, configuration: Configuration) -> None:
-        self._configuration = configuration
-        self._addresses_in_plan = {
-            address
-            for address, resource in configured_resources(plan)
-            if resource.get("provisioners")
-        }
-        # The plan's JSON omits `removed` blocks, so they are read from the code.
-        self._removed_addresses = list(_find_removed_with_provisioner(configuration))
-
-    @property
-    def exist_in_removed_blocks(self) -> bool:
-        return bool(self._removed_addresses)
-
-    def may_run_for(self, planned: PlannedChange) -> bool:
-        if not planned.is_object or planned.change.op not in _OPS_WITH_PROVISIONERS:
-            return False
-
-        node = get_node(planned.entry)
-        if node.address in self._addresses_in_plan:
-            return True
-        if any(_has_provisioner(block) for block in self._configuration.blocks(node)):
-            return True
-        return planned.change.op == "delete" and self._is_removed(node)
-
-    def _is_removed(self, node: Node) -> bool:
-        """Check whether a ``removed`` block with a provisioner names the node or its module."""
-        address = node.address.replace("resource.", "")
-        return any(f"{address}.".startswith(f"{removed}.") for removed in self._removed_addresses)
-
-
-def _find_removed_with_provisioner(configuration: Configuration) -> Iterator[str]:
-    """Yield the full address in ``from`` of each ``removed`` block that has a provisioner."""
-    for node in configuration.nodes("removed"):
-        module_prefix = "".join(f"module.{name}." for name in node.scope)
-        for block in configuration.blocks(node):
-            if _has_provisioner(block):
-                address = module_prefix + "".join(block.attributes.get("from", ()))
-                yield INSTANCE_KEY.sub("", address).replace("resource.", "")
-
-
-def _has_provisioner(block: Block) -> bool:
-    # In a `.tf.json` file, a nested block looks like an attribute.
-    if "provisioner" in block.attributes:
-        return True
-    return any(nested.blocks_of_type("provisioner") for nested in block.all_blocks())

@@ -1,9 +1,9 @@
 """Decides what the approval of a plan covers.
 
 If the plan states everything that a deploy does, its values are enough. Otherwise the approval
-covers all inputs of the plan: code, variables, data sources and files. We follow references in the
-code only to leave out what differs between jobs, such as credentials. What we can't follow counts.
+covers the code, and the variables, data sources and objects that the unstated parts read. We follow
+references only to leave out what differs between jobs, such as credentials or a timestamp.
 
-``approval`` is the entry point. ``analysis`` traces the code behind the plan, ``values``,
-``outputs`` and ``files`` collect inputs, and ``caveats`` describes the limits to the reviewer.
+``approval`` collects the inputs, and ``file_use`` the paths. ``analysis`` traces the code behind the
+plan with ``values`` and ``outputs``. ``caveats`` and ``lifetime`` tell the reviewer the limits.
 """

@@ -1,7 +1,7 @@
 """Decides which changed outputs a row lists, and which of their values an approval covers.
 
 If no object changes, all changed outputs are listed, because other stacks may wait for them.
-Otherwise new outputs only get a note. So do outputs that contain the caller's identity: they change
+Otherwise new outputs are one effect. Outputs with the caller's identity only get a note: they change
 for one job and not for the next, and that must not block the deploy of the objects.
 """
 
@@ -13,6 +13,7 @@ from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, 
 from sluiceway.adapters.opentofu.plan.changes import PlannedChange
 from sluiceway.adapters.opentofu.plan.unstated import list_argument_names
 from sluiceway.adapters.opentofu.seal.values import PlanValues
+from sluiceway.model.notes import REPEATS_EFFECT, Note
 from sluiceway.model.text import join_names
 
 _MAX_NAMES = 3
@@ -30,7 +31,7 @@ class Outputs:
 
         self.listed: list[PlannedChange] = []
         self.unlisted_values: dict[str, str] = {}
-        """The sealed values of the new outputs that only get a note, by address."""
+        """The sealed values of the new outputs that are an effect, by address."""
         self.unknown_nodes: set[Node] = set()
         """The outputs whose value is known only after the apply."""
         self.volatile: list[str] = []
@@ -43,15 +44,18 @@ class Outputs:
                 self._classify(planned, reads_by_output.get(planned.change.address, set()))
 
         # This includes outputs that don't change in this job, because they may in another.
-        hides_identity = self._objects_change and any(
-            values.find_identity_reads(reads) for reads in reads_by_output.values()
-        )
-        self.has_unsealed_values = bool(self.volatile) or hides_identity
+        self.unsealed_nodes = {
+            Node((), ("output", address.removeprefix("output.")))
+            for address, reads in reads_by_output.items()
+            if address in self.volatile
+            or (self._objects_change and values.find_identity_reads(reads))
+        }
 
     def describe(self) -> Iterator[str]:
         """Yield notes about outputs that aren't listed, or that differ between jobs."""
         if self.unlisted_values:
-            yield f"also adds {join_names(sorted(self.unlisted_values), _MAX_NAMES)}"
+            names = join_names(sorted(self.unlisted_values), _MAX_NAMES)
+            yield Note(f"also adds {names}", REPEATS_EFFECT)
         for address, sources in self._identity_sources.items():
             names = join_names(sources, _MAX_NAMES)
             yield f"{address} depends on the caller's identity, because it contains {names}"

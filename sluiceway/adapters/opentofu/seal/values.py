@@ -65,19 +65,29 @@ class PlanValues:
                     values[".".join((address, *existing_path))] = value
         return dict(sorted(values.items()))
 
+    def list_attributes(self, nodes: Iterable[Node]) -> list[Any]:
+        """Return the attributes of each instance of these objects or data sources."""
+        return [
+            instance.get("values")
+            for node in nodes
+            for instance in self._instances_by_address.get(node.address, ())
+        ]
+
     def find_identity_reads(self, reads: Iterable[Reference]) -> list[str]:
         """Return the names of the ``reads`` whose value depends on the caller's identity."""
-        names = set()
-        for read in reads:
-            if read.target.kind != "data":
-                continue
-            data_type = read.target.head[1]
-            if not depends_on_identity(data_type, ()):
-                continue
-            for _, path in self._select_instances(read):
-                if depends_on_identity(data_type, path):
-                    names.add(f"{read.target.address}.{path[0]}" if path else read.target.address)
-        return sorted(names)
+        return sorted({name for read in reads for name, _ in self.list_identities(read)})
+
+    def list_identities(self, read: Reference) -> Iterator[tuple[str, Any]]:
+        """Yield the name and the value of what ``read`` selects of the caller's identity."""
+        kind, data_type, _ = read.target.head
+        if kind != "data" or not depends_on_identity(data_type, ()):
+            return
+        for instance, path in self._select_instances(read):
+            if depends_on_identity(data_type, path):
+                attributes = as_mapping(instance.get("values"))
+                names = path[:1] or attributes.keys() - remove_identity(data_type, attributes)
+                name = ".".join((read.target.address, *path[:1]))
+                yield name, [attributes.get(attribute) for attribute in names]
 
     def find_refreshed_names(self, read: Reference) -> set[str]:
         """Return the attributes that ``read`` selects, and that the refresh changed."""
