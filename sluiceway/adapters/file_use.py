@@ -5,7 +5,7 @@ approval covers, by one rule for all tools.
 """
 
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import pairwise
 from pathlib import Path
@@ -46,8 +46,11 @@ class FileUse:
     """The files and directories that are known to be read, such as a file function's argument."""
     unstated: str = ""
     """Why the plan does not state all that the deploy does, such as ``a command runs``."""
-    code: str = field(default="", repr=False)
-    """A digest of the code, without comments and layout. It counts if the seals have no key."""
+    code: str | Callable[[], str] = field(default="", repr=False)
+    """A digest of the code, without comments and layout. It counts if the seals have no key.
+
+    A function is called only then.
+    """
     sources: Collection[Path] = ()
     """Files and directories whose values the seals cover. Without a key they count by blob id."""
     has_unnamed_sources: bool = False

@@ -17,6 +17,7 @@ __all__ = ["Effect", "EffectKind"]
 EffectKind = Literal[
     "overwrite",
     "recreate",
+    "create-if-missing",
     "take-over",
     "run",
     "delete-claims",
@@ -30,6 +31,7 @@ EffectKind = Literal[
 """
 - ``overwrite``: changes by hand to ``paths`` of the object are undone.
 - ``recreate``: an object that was deleted by hand is created again.
+- ``create-if-missing``: the tool creates the object itself, unless it exists by then.
 - ``take-over``: the stack starts to manage an object that needs no change.
 - ``run``: code runs, such as a Job, hook, provisioner or action.
 - ``delete-claims``: a StatefulSet loses the volume claims in ``objects``.
@@ -110,6 +112,7 @@ class Effect:
 _SENTENCES = {
     "overwrite": "undoes changes by hand to {address}",
     "recreate": "creates {address} again, which is missing",
+    "create-if-missing": "creates {address} if it is missing",
     "take-over": "takes over {address}",
     "delete-claims": "deletes volume claims of {address}",
     "delete-contents": "deletes {address} with everything in it",

@@ -104,7 +104,8 @@ def _describe_public_code(selection: "_Selection") -> PublicCode:
 
     literals = [(setting.key, setting.literal) for setting in stack.settings if setting.is_literal]
     settings = json.dumps([dict(stack.options), dict(literals)], sort_keys=True, default=ascii)
-    parts = [use.code, settings, selection.digest_committed(), sources.digest_committed()]
+    code = use.code() if callable(use.code) else use.code
+    parts = [code, settings, selection.digest_committed(), sources.digest_committed()]
 
     variables = [f"${setting.env}" for setting in stack.settings if setting.env]
     files = sorted({*selection.list_uncommitted(), *sources.list_uncommitted()})
