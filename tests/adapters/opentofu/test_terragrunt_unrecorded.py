@@ -21,7 +21,6 @@ from tests.messages.catalog import lay
 UNIT = """
 terraform {
   source = "../module"
-  before_hook "lint" { execute = ["../lint.sh", "../program"] }
 }
 inputs = { text = file("../data.txt") }
 """
@@ -87,15 +86,14 @@ def test_values_that_are_logged_on_whole_lines_are_dropped():
 
 @pytest.fixture
 def approved(tmp_path):
-    """A workplace whose preview has kept a unit with a hook."""
-    names = ["unit/main.tf", "module/main.tf", "lint.sh", "program", "data.txt", "copy/main.tf"]
+    """A workplace whose preview has kept a unit whose apply goes through Terragrunt."""
+    names = ["unit/main.tf", "module/main.tf", "data.txt", "copy/main.tf"]
     lay({"unit/terragrunt.hcl": UNIT, **dict.fromkeys(names, "")}, tmp_path)
-    (tmp_path / "program").chmod(0o700)
     unit = SimpleNamespace(
         files=UnitFiles(tmp_path / "unit"),
         directory=tmp_path / "copy",
         wrapped_subcommands={"apply"},
-        wrapping=SimpleNamespace(checkout=tmp_path.resolve()),
+        copy=SimpleNamespace(module_directories=[tmp_path / "module"]),
     )
     relayed = []
     stack = SimpleNamespace(path="unit")
@@ -119,10 +117,7 @@ def deploy(workplace, monkeypatch, error):
 @pytest.mark.parametrize(
     ("name", "counts"),
     [
-        *(
-            (name, True)
-            for name in ("unit/terragrunt.hcl", "unit/new.tf", "module/a/b", "lint.sh", "program", "data.txt")
-        ),
+        *((name, True) for name in ("unit/terragrunt.hcl", "unit/new.tf", "module/a/b", "data.txt")),
         *((name, False) for name in ("unit/own.tfstate", "module/.terraform/a", "other.txt")),
     ],
 )

@@ -72,6 +72,9 @@ class PlanAnalysis:
 
     @cached_property
     def code_digest(self) -> str:
+        """It counts even without a key, so it leaves out what Terragrunt generates."""
+        if wrapping := get_wrapping(self.workplace):
+            return wrapping.digest_code(self.configuration, is_public=True)
         return configuration_digest(self.configuration)
 
     # What the plan leaves unstated

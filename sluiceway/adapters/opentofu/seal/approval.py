@@ -5,7 +5,6 @@ invalidates existing approvals.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from copy import copy
 from typing import Any
 
 from sluiceway.adapters.json_trees import Tree, as_string, canonical_string
@@ -13,12 +12,9 @@ from sluiceway.adapters.opentofu.code.backends import backend_arguments, describ
 from sluiceway.adapters.opentofu.code.configuration import Configuration, Node, ReachableCode
 from sluiceway.adapters.opentofu.code.digests import (
     block_digest,
-    configuration_digest,
     digest,
     expression_digest,
 )
-from sluiceway.adapters.opentofu.code.hcl import Block
-from sluiceway.adapters.opentofu.code.modules import Module, parse_body
 from sluiceway.adapters.opentofu.plan.changes import PlannedChange
 from sluiceway.adapters.opentofu.plan.unstated import configured_resources, get_node
 from sluiceway.adapters.opentofu.seal.analysis import PlanAnalysis
@@ -135,31 +131,12 @@ def _digest_assignments(analysis: PlanAnalysis, names: Iterable[str]) -> str:
 
 def _collect_unit_inputs(analysis: PlanAnalysis, wrapping: Wrapping) -> dict[str, str]:
     """Return all that a unit of Terragrunt is made from, as it is in any checkout."""
-    modules = dict(analysis.configuration.modules)
-    modules[()] = _remove_job_details(analysis.root_module, wrapping)
     variable_names = analysis.values.variables.keys() - analysis.provider_only_variables
     return {
         **wrapping.sealed,
-        "the code": configuration_digest(Configuration(modules)),
+        "the code": wrapping.digest_code(analysis.configuration),
         **_serialise(analysis.read_variables(variable_names)),
     }
-
-
-def _remove_job_details(module: Module, wrapping: Wrapping) -> Module:
-    """Drop local paths, and a generated backend, of which only the state's location counts."""
-    portable = copy(module)
-    portable.files = {
-        name: wrapping.remove_local_paths(text)
-        for name, text in module.files.items()
-        if not _has_only_backend(parse_body(text, is_json=name.endswith(".json")))
-    }
-    return portable
-
-
-def _has_only_backend(body: Block) -> bool:
-    types = {block.type for block in body.blocks}
-    settings = {inner.type for block in body.blocks for inner in block.blocks}
-    return types == {"terraform"} and settings - {"encryption"} == {"backend"}
 
 
 def _digest_blocks(configuration: Configuration, code: ReachableCode) -> str:

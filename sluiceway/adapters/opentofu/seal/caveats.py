@@ -6,6 +6,7 @@ from sluiceway.adapters.opentofu.code.configuration import Node
 from sluiceway.adapters.opentofu.plan.unstated import find_deferred_reads
 from sluiceway.adapters.opentofu.seal.analysis import PlanAnalysis
 from sluiceway.adapters.opentofu.seal.file_use import NamedFiles
+from sluiceway.adapters.opentofu.wrapping import get_wrapping
 from sluiceway.model.text import join_names
 
 _MAX_NAMES = 4
@@ -74,11 +75,18 @@ def list_unsealed_sources(analysis: PlanAnalysis) -> Iterator[str]:
     variables = code.root_variables().difference(
         setting.key for setting in workplace.stack.settings
     )
+    if wrapping := get_wrapping(workplace):
+        variables -= {name.removeprefix("TF_VAR_") for name in wrapping.environment}
+        yield from wrapping.uncovered
     for name in analysis.find_set_by_environment(variables):
         yield f"$TF_VAR_{name}" if f"TF_VAR_{name}" in workplace.environment else f"var.{name}"
-    yield from sorted(
-        {node.address for node in code.nodes if node.kind == "data" and not _is_computed(node)}
-    )
+    for node in sorted(code.nodes):
+        if (
+            node.kind == "data"
+            and not _is_computed(node)
+            and analysis.values.list_attributes([node])
+        ):
+            yield node.address
 
 
 def _is_computed(data_source: Node) -> bool:

@@ -8,7 +8,9 @@ the OpenTofu adapter treats that copy as a root module.
 - ``dependencies`` and ``mocks``: read other units' outputs, and keep mock values out
 - ``secret_inputs`` and ``stderr``: keep secrets out of rows and logs
 - ``preparation`` and ``unit``: make the copy, and run commands in it
-- ``states`` and ``approval``: check where the state is, and add to what an approval covers
+- ``states``: check where the state is
+- ``hooks``, ``origins`` and ``approval``: the effects of a deploy, and the values to seal
+- ``working_copy`` and ``file_use``: the files that an approval covers
 - ``steps``: preview and deploy
 """
 

@@ -11,10 +11,12 @@ from sluiceway.adapters.opentofu.code.evaluator import UNKNOWN
 from sluiceway.adapters.opentofu.code.outside_inputs import list_outside_inputs
 from sluiceway.adapters.opentofu.terragrunt.files import (
     CONFIG_NAMES,
+    HOOK_TYPES,
     STACK_FILE,
     UnitFiles,
     find_config,
     is_known,
+    list_words,
 )
 from sluiceway.adapters.source_tree import walk_source_directories
 from sluiceway.git_checkout import find_checkout_top
@@ -124,7 +126,7 @@ def list_inputs(stack: Stack, root: Path) -> tuple[str, ...]:
     root = real_path(root)
     files = UnitFiles(root / stack.path)
     paths = [file.path for file in files.all_files]
-    paths += [*files.sources, *files.list_data_files(), *list_named_files(files)]
+    paths += [*files.sources, *files.list_data_files(), *_list_named_files(files)]
 
     globs: set[str] = set()
     # No commit changes a file outside the checkout, such as the shell that a hook starts.
@@ -144,9 +146,10 @@ def list_inputs(stack: Stack, root: Path) -> tuple[str, ...]:
     return tuple(sorted(globs))
 
 
-def list_named_files(files: UnitFiles) -> Iterator[Path]:
+def _list_named_files(files: UnitFiles) -> Iterator[Path]:
     """Yield the existing files that a hook or ``run_cmd`` names."""
-    for file, text in files.list_command_words():
+    hooks = [(file, hook.attributes.get("execute", ())) for file, hook in files.blocks(*HOOK_TYPES)]
+    for file, text in list_words([*hooks, *files.list_run_cmd_arguments()]):
         for word in filter(is_known, _COMMAND_WORD.findall(text)):
             for base in {files.directory, file.path.parent, *filter(is_known, files.sources)}:
                 if os.path.isfile(base / word):

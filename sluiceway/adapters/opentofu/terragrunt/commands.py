@@ -10,6 +10,7 @@ import re
 import shlex
 import sys
 import threading
+import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
@@ -202,6 +203,8 @@ class Terragrunt:
     scratch: Path
     search_path: str
     """The value of ``PATH`` in the stack's environment."""
+    start_time: float = field(default_factory=time.time)
+    """A file that is newer may have been written by one of the unit's commands."""
 
     @property
     def download_directory(self) -> Path:

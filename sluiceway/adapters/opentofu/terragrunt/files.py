@@ -7,9 +7,11 @@ tools ask Terragrunt for the rest.
 
 import os
 import posixpath
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
+from itertools import islice
 from pathlib import Path
 
 from sluiceway.adapters.opentofu.code import json_syntax
@@ -17,6 +19,7 @@ from sluiceway.adapters.opentofu.code.evaluator import (
     UNKNOWN,
     Evaluator,
     build_choice,
+    find_calls,
     find_calls_at_any_depth,
     split_list,
 )
@@ -34,9 +37,13 @@ STACK_FILE = "terragrunt.stack.hcl"
 _FILE_FUNCTIONS = (
     "file", "filebase64", "fileexists", "filemd5", "filesha1", "filesha256", "filebase64sha256",
     "fileset", "templatefile", "read_tfvars_file", "sops_decrypt_file", "mark_as_read",
+    "filesha512", "filebase64sha512", "read_terragrunt_config",
 )  # fmt: skip
 COMMAND_FUNCTIONS = ("get_terraform_command", "get_terraform_cli_args")
+_COMMAND_CALL = re.compile(rf"(?:{'|'.join(COMMAND_FUNCTIONS)})\s*+\(")
+HOOK_TYPES = ("before_hook", "after_hook", "error_hook")
 _MAX_FILES = 200
+_MAX_CALLS = 100
 
 # The number of labels of each type of block. An include may have one or none.
 _JSON_LABEL_COUNTS = {
@@ -117,7 +124,15 @@ class ConfigFile:
     def find_calls(self, function: str) -> Iterator[list[Expression]]:
         if function in self.text:
             for _, expression in self.body.all_attributes():
-                yield from find_calls_at_any_depth(expression, function)
+                yield from find_nested_calls(expression, function)
+
+    def list_data_files(self, expression: Expression) -> Iterator[Path]:
+        """Yield the paths that the file functions in an expression may read."""
+        for function in (name for name in _FILE_FUNCTIONS if name in self.text):
+            for arguments in find_nested_calls(expression, function):
+                for text in self.evaluate(arguments[0]):
+                    yield _resolve(text, self.unit_directory)
+                    yield _resolve(text, self.path.parent)
 
     def _call(self, function: str, arguments: Sequence[str]) -> str:
         if function == "find_in_parent_folders":
@@ -153,6 +168,10 @@ class ConfigFile:
             if os.path.exists(directory / name):  # noqa: PTH110 - Path.exists can raise
                 return os.path.normpath(directory / name)
         return fallback or os.path.normpath(self.unit_directory.parent / name)
+
+
+Term = tuple[ConfigFile, Expression]
+"""An expression, with the file in which it is evaluated."""
 
 
 class UnitFiles:
@@ -203,19 +222,16 @@ class UnitFiles:
     def mentions(self, word: str) -> bool:
         return any(word in file.text for file in self.all_files)
 
-    @property
+    @cached_property
     def depends_on_command(self) -> bool:
         """Whether the unit may evaluate differently for each subcommand."""
-        return any(self.mentions(f"{function}(") for function in COMMAND_FUNCTIONS)
+        return any(_COMMAND_CALL.search(file.text) for file in self.all_files)
 
     def list_data_files(self) -> Iterator[Path]:
         """Yield the paths that file functions read, and the var files of ``extra_arguments``."""
         for file in self.all_files:
-            for function in (*_FILE_FUNCTIONS, "read_terragrunt_config"):
-                for arguments in file.find_calls(function):
-                    for text in file.evaluate(arguments[0]):
-                        yield _resolve(text, file.unit_directory)
-                        yield _resolve(text, file.path.parent)
+            for _, expression in file.body.all_attributes():
+                yield from file.list_data_files(expression)
 
         for file, block in self.blocks("extra_arguments"):
             for name in ("arguments", "required_var_files", "optional_var_files"):
@@ -226,17 +242,7 @@ class UnitFiles:
                         if name != "arguments" or path != text or ".tfvars" in text:
                             yield _resolve(path, self.directory)
 
-    def list_command_words(self) -> Iterator[tuple[ConfigFile, str]]:
-        """Yield the possible arguments of all hooks and of all calls of ``run_cmd``."""
-        for file, expression in self.list_commands():
-            for item in _list_items(expression):
-                for text in file.evaluate(item):
-                    yield file, text
-
-    def list_commands(self) -> Iterator[tuple[ConfigFile, Expression]]:
-        """Yield the ``execute`` of each hook, and each argument of ``run_cmd``."""
-        for file, block in self.blocks("before_hook", "after_hook", "error_hook"):
-            yield file, block.attributes.get("execute", ())
+    def list_run_cmd_arguments(self) -> Iterator[Term]:
         for file in self.all_files:
             for arguments in file.find_calls("run_cmd"):
                 yield from ((file, argument) for argument in arguments)
@@ -320,6 +326,23 @@ class UnitFiles:
             return paths[0]
         self.has_open_part = True
         return None
+
+
+def find_nested_calls(expression: Expression, function: str) -> list[list[Expression]]:
+    """Return the arguments of each call, also of one that is an argument of another."""
+    calls = list(find_calls_at_any_depth(expression, function))
+    # The list grows while it is read. Calls inside templates are in it already.
+    for arguments in islice(calls, _MAX_CALLS):
+        for argument in arguments:
+            calls += find_calls(argument, function)
+    return calls
+
+
+def list_words(terms: Iterable[Term]) -> Iterator[tuple[ConfigFile, str]]:
+    """Yield the strings that expressions may have, or the items of those that are lists."""
+    for file, expression in terms:
+        for item in _list_items(expression):
+            yield from ((file, text) for text in file.evaluate(item))
 
 
 def _parse_json(text: str) -> Block:

@@ -14,7 +14,7 @@ from sluiceway.adapters.json_trees import as_list, as_mapping, as_string, get_ch
 from sluiceway.adapters.opentofu.options import is_credential
 from sluiceway.adapters.opentofu.outputs import read_state
 from sluiceway.adapters.opentofu.terragrunt import mocks
-from sluiceway.adapters.opentofu.terragrunt.approval import describe_wrapping
+from sluiceway.adapters.opentofu.terragrunt.approval import ROLE_VARIABLES, describe_wrapping
 from sluiceway.adapters.opentofu.terragrunt.checks import find_missing_parts, to_repo_path
 from sluiceway.adapters.opentofu.terragrunt.commands import (
     Answer,
@@ -25,6 +25,7 @@ from sluiceway.adapters.opentofu.terragrunt.commands import (
 )
 from sluiceway.adapters.opentofu.terragrunt.dependencies import Source, Sources
 from sluiceway.adapters.opentofu.terragrunt.files import UnitFiles, find_config
+from sluiceway.adapters.opentofu.terragrunt.hooks import find_hooks
 from sluiceway.adapters.opentofu.terragrunt.rendered import Rendered, needs_rendering
 from sluiceway.adapters.opentofu.terragrunt.secret_inputs import list_secret_inputs
 from sluiceway.adapters.opentofu.terragrunt.states import (
@@ -33,6 +34,7 @@ from sluiceway.adapters.opentofu.terragrunt.states import (
     require_lasting_state,
 )
 from sluiceway.adapters.opentofu.terragrunt.unit import Unit
+from sluiceway.adapters.opentofu.terragrunt.working_copy import inspect_copy
 from sluiceway.adapters.opentofu.tools import TERRAGRUNT
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -47,10 +49,7 @@ _SUBCOMMANDS = ("init", "plan", "apply")
 # For a unit with hooks on `init`, the first of these that has none prepares the directory.
 _IDLE_SUBCOMMANDS = ("get", "validate", "providers", "graph")
 _NULL_INPUTS_FILE = ".sluiceway-null-inputs.auto.tfvars.json"
-_CREDENTIAL_SETTINGS = (
-    "TG_AUTH_PROVIDER_CMD", "TG_IAM_ASSUME_ROLE", "TERRAGRUNT_AUTH_PROVIDER_CMD",
-    "TERRAGRUNT_IAM_ROLE",
-)  # fmt: skip
+_CREDENTIAL_SETTINGS = ("TG_AUTH_PROVIDER_CMD", "TERRAGRUNT_AUTH_PROVIDER_CMD", *ROLE_VARIABLES)
 # What we, the shell or Python set on the way to `capture`.
 _INCIDENTAL_VARIABLES = ("TG_", "PWD", "OLDPWD", "SHLVL", "_", "LC_CTYPE", "PATH", "GOGC")
 
@@ -276,28 +275,39 @@ def _capture(  # noqa: PLR0913 - the results of the earlier steps
     start = terragrunt.capture(workplace.runner, program, subcommand, prefix=prefix, quiet=quiet)
 
     backend_flags = [as_string(flag) for flag in as_list(start.get("backend"))]
+    relative_directory = _complete_directory(terragrunt, start)
+    copy = inspect_copy(files, rendered, terragrunt.download_directory, relative_directory)
+    hooks = tuple(find_hooks(files, rendered))
+    wrapped = _choose_wrapped(files, rendered, gets_credentials=gets_credentials)
+    wrapping = describe_wrapping(
+        sources, rendered, hooks, terragrunt.scratch, rereads="apply" in wrapped
+    )
     unit = Unit(
         files=files,
         rendered=rendered,
         terragrunt=terragrunt,
         program=program,
-        relative_directory=_complete_directory(terragrunt, start),
+        relative_directory=relative_directory,
         variables=_read_added_variables(start, workplace.environment),
         backend_flags=tuple(backend_flags or rendered.list_backend_flags()),
         answers=tuple(answers),
         asks_early=sources.asks_early,
-        wrapped_subcommands=_choose_wrapped(files, rendered, gets_credentials=gets_credentials),
-        wrapping=describe_wrapping(sources, rendered, terragrunt.scratch),
+        wrapped_subcommands=wrapped,
+        wrapping=wrapping,
+        hooks=hooks,
+        copy=copy,
     )
     _conceal_credentials(workplace, unit)
     workplace.conceal(list_secret_inputs(files, sources.list_secret_outputs(), unit.variables))
     location = require_lasting_state(workplace, unit)
     register_state(workplace, unit)
-    sealed = {**unit.wrapping.sealed, "the state's location": location}
-    return replace(
-        unit,
-        wrapping=replace(unit.wrapping, sealed=sealed, environment=unit.describe_environment({})),
+    wrapping = replace(
+        wrapping,
+        sealed={**wrapping.sealed, "the state's location": location},
+        environment=unit.describe_environment({}),
+        generated=copy.generated,
     )
+    return replace(unit, wrapping=wrapping)
 
 
 def _find_program(workplace: Workplace, rendered: Rendered) -> Program:

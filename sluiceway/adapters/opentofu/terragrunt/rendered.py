@@ -11,12 +11,9 @@ from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.json_trees import as_list, as_mapping, as_string, get_child
 from sluiceway.adapters.opentofu.code.variables import Flag, parse_cli_args
 from sluiceway.adapters.opentofu.commands import ALLOWED_CLI_ARGS, describe_allowed_flags
-from sluiceway.adapters.opentofu.terragrunt.files import UnitFiles
+from sluiceway.adapters.opentofu.terragrunt.files import HOOK_TYPES, UnitFiles
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-
-_HOOK_TYPES = ("before_hook", "after_hook", "error_hook")
-_HOOK_EVENTS = frozenset({"terragrunt-read-config", "init-from-module", "init", "plan", "apply"})
 
 # Our own flags override these, so they change nothing.
 _OVERRIDDEN_FLAGS = ("-lock-timeout", "-input", "-no-color")
@@ -73,26 +70,16 @@ class Rendered:
         blocks = as_mapping(self.tree.get("dependency"))
         return {name: as_mapping(block) for name, block in blocks.items()}
 
-    @property
-    def hooks(self) -> list[tuple[str, Mapping[str, Any]]]:
-        """The type and the block of each hook that a preview or deploy may run."""
-        return [
-            (hook_type, block)
-            for hook_type in _HOOK_TYPES
-            for block in self._list_blocks(hook_type)
-            if block.get("if") is not False and _HOOK_EVENTS.intersection(_list_commands(block))
-        ]
-
     def has_hooks(self, subcommand: str) -> bool:
-        blocks = [block for hook_type in _HOOK_TYPES for block in self._list_blocks(hook_type)]
-        return any(subcommand in _list_commands(block) for block in blocks)
+        blocks = [block for hook_type in HOOK_TYPES for block in self.list_blocks(hook_type)]
+        return any(subcommand in list_commands(block) for block in blocks)
 
     def get_extra_arguments(self, subcommand: str) -> ExtraArguments:
         flags: list[Flag] = []
         environment: dict[str, str] = {}
         block_count = setter_count = 0
-        for block in self._list_blocks("extra_arguments"):
-            if subcommand not in _list_commands(block):
+        for block in self.list_blocks("extra_arguments"):
+            if subcommand not in list_commands(block):
                 continue
             block_flags = list(self._read_flags(block))
             variables = as_mapping(block.get("env_vars"))
@@ -161,10 +148,10 @@ class Rendered:
             if os.path.exists(self.directory / name):  # noqa: PTH110 - Path.exists can raise
                 yield Flag("-var-file", name)
 
-    def _list_blocks(self, block_type: str) -> list[Mapping[str, Any]]:
+    def list_blocks(self, block_type: str) -> list[Mapping[str, Any]]:
         blocks = as_mapping(get_child(self.tree.get("terraform"), block_type))
         return [as_mapping(block) for block in blocks.values()]
 
 
-def _list_commands(block: Mapping[str, Any]) -> list[str]:
+def list_commands(block: Mapping[str, Any]) -> list[str]:
     return [as_string(command) for command in as_list(block.get("commands"))]

@@ -10,12 +10,11 @@ from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
-from sluiceway.adapters.opentofu.code import hcl
-from sluiceway.adapters.opentofu.code.configuration import attribute_path, read_steps
 from sluiceway.adapters.opentofu.code.evaluator import Evaluator, find_calls, split_list
 from sluiceway.adapters.opentofu.code.hcl import Expression
 from sluiceway.adapters.opentofu.code.modules import read_text
 from sluiceway.adapters.opentofu.terragrunt.files import UnitFiles, is_known
+from sluiceway.adapters.opentofu.terragrunt.origins import list_references
 from sluiceway.model.sources import list_scalars
 
 _DECRYPT = "sops_decrypt_file"
@@ -68,7 +67,7 @@ class _Tracer:
             for name, expression in file.locals.items():
                 if self.is_secret(expression):
                     pending.append(name)
-                for word, path in _list_references(expression):
+                for word, path in list_references(expression):
                     if word in ("local", "locals"):
                         readers.setdefault(path[0] if path else "", []).append(name)
         while pending:
@@ -90,27 +89,19 @@ class _Tracer:
             yield from self.find_secrets(part_expression, part_value, depth=depth + 1)
 
     def is_secret(self, expression: Expression) -> bool:
-        for word, path in _list_references(expression):
+        for word, path in list_references(expression):
             if word == _DECRYPT:
                 return True
             if word == "dependency":
                 names, secret_names = path[2:3], self._secret_outputs
-            else:
+            elif word in ("local", "locals"):
                 names, secret_names = path[:1], self.secret_locals
+            else:
+                continue
             # A reference without a name takes all outputs or locals.
             if names[0] in secret_names if names else secret_names:
                 return True
         return False
-
-
-def _list_references(expression: Expression) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """Yield each word that may lead to a secret, with the names that follow it."""
-    tokens = hcl.flatten(expression)
-    closing = hcl.match_brackets(tokens)
-    for index, token in enumerate(tokens):
-        if token.kind == "word" and token.text in (_DECRYPT, "dependency", "local", "locals"):
-            steps = read_steps(tokens, index + 1, closing)
-            yield token.text, attribute_path(steps, has_instances=False)
 
 
 def _list_merged_parts(files: UnitFiles) -> Iterator[Expression]:

@@ -11,7 +11,7 @@ from sluiceway.adapters.input_files import FILES_CHANGED
 from sluiceway.adapters.opentofu import drift
 from sluiceway.adapters.opentofu.adapter import OpenTofuAdapter
 from sluiceway.adapters.opentofu.code.shared_states import require_unused_state
-from sluiceway.adapters.opentofu.terragrunt.approval import digest_originals
+from sluiceway.adapters.opentofu.terragrunt.file_use import digest_originals
 from sluiceway.adapters.opentofu.terragrunt.preparation import prepare, read_source
 from sluiceway.adapters.opentofu.terragrunt.states import (
     require_no_copied_state,
@@ -70,7 +70,7 @@ def show_tool_diff(workplace: Workplace) -> ToolDiff:
 
 def deploy(workplace: Workplace, plan: Plan) -> Deployed:
     unit, originals = workplace.job_cache.pop(("kept", workplace.private))
-    if originals != _digest_originals(unit):
+    if originals != digest_originals(unit):
         raise StepFailed(Failure(FILES_CHANGED, moved=True))
 
     try:
@@ -115,11 +115,4 @@ def _run(
 
 def _keep_for_deploy(workplace: Workplace, unit: Unit) -> None:
     """Remember the copy under the private directory, which a deploy shares with its preview."""
-    workplace.job_cache["kept", workplace.private] = unit, _digest_originals(unit)
-
-
-def _digest_originals(unit: Unit) -> str:
-    """Only an apply that goes through Terragrunt reads the checkout again."""
-    if "apply" not in unit.wrapped_subcommands:
-        return ""
-    return digest_originals(unit.files, unit.wrapping.checkout)
+    workplace.job_cache["kept", workplace.private] = unit, digest_originals(unit)

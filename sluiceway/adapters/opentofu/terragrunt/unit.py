@@ -16,8 +16,11 @@ from sluiceway.adapters.opentofu.terragrunt.commands import (
     Terragrunt,
     find_known_error,
 )
+from sluiceway.adapters.opentofu.terragrunt.file_use import describe_file_use
 from sluiceway.adapters.opentofu.terragrunt.files import UnitFiles
+from sluiceway.adapters.opentofu.terragrunt.hooks import Hook
 from sluiceway.adapters.opentofu.terragrunt.rendered import Rendered
+from sluiceway.adapters.opentofu.terragrunt.working_copy import WorkingCopy
 from sluiceway.adapters.opentofu.tools import LOCK_FILE, TOOLS
 from sluiceway.adapters.opentofu.wrapping import WrappedWorkplace, Wrapping
 from sluiceway.model.reasons import Reason
@@ -44,15 +47,16 @@ class Unit:
     wrapped_subcommands: frozenset[str]
     """The subcommands that have to go through Terragrunt."""
     wrapping: Wrapping
+    hooks: tuple[Hook, ...]
+    copy: WorkingCopy
 
     @property
     def directory(self) -> Path:
-        return self.terragrunt.download_directory / self.relative_directory
+        return self.copy.directory
 
     def as_root_module(self, workplace: Workplace) -> WrappedWorkplace:
         """Return the workplace in which the OpenTofu adapter finds the unit's copy."""
-        root = self.terragrunt.download_directory.joinpath(*self.relative_directory.parts[:2])
-        path = self.directory.relative_to(root).as_posix()
+        path = self.directory.relative_to(self.copy.top).as_posix()
         source_ids = {setting.stack for setting in workplace.stack.settings}
         wrapped = WrappedWorkplace(
             **{item.name: getattr(workplace, item.name) for item in fields(Workplace)},
@@ -61,9 +65,12 @@ class Unit:
         return replace(
             wrapped,
             stack=replace(workplace.stack, path=path, tool=self.program.tool),
-            root=root,
+            root=self.copy.top,
             runner=UnitRunner(self, workplace.runner, workplace.environment),
             environment=self.describe_environment(workplace.environment),
+            cover_files=lambda use: workplace.cover_files(
+                describe_file_use(self, workplace.environment, use)
+            ),
             # The paths of other stacks mean nothing below this root.
             neighbours=tuple(
                 replace(stack, tool="") for stack in workplace.neighbours if stack.id in source_ids
