@@ -38,6 +38,11 @@ def serialise_old_values(old_values: Iterable[OldValue]) -> list[tuple[str, str]
     return sorted((old.path, _serialise(old.value)) for old in old_values if old.is_covered)
 
 
+def is_same_old_value(first: Any, second: Any) -> bool:
+    """Check whether a seal takes two values for the same, as it does a shuffled JSON document."""
+    return _serialise(first) == _serialise(second)
+
+
 def _serialise(node: Any) -> str:
     if isinstance(node, Sensitive):
         return _serialise(node.value)

@@ -30,6 +30,7 @@ from sluiceway.adapters.opentofu.plan.shown_sides import SideReader
 from sluiceway.adapters.opentofu.plan.unstated import find_unknown_arguments, get_node
 from sluiceway.adapters.opentofu.planner import PlanRun
 from sluiceway.model.changes import Change
+from sluiceway.model.old_values import is_same_old_value
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.sides import FieldSides
@@ -126,7 +127,9 @@ def _find_overwritten_paths(run: PlanRun, entry: Tree, repair: PlannedChange) ->
     overwritten: dict[Path, ChangedPath] = {}
     for difference in _find_differences(run, entry):
         path = difference.path
-        if _is_only_normalised(difference) and not _is_restored(difference, repair, writes):
+        is_shuffled = is_same_old_value(difference.sides.before, difference.sides.after)
+        is_same_content = is_shuffled or _is_only_normalised(difference)
+        if is_same_content and not _is_restored(difference, repair, writes):
             continue
 
         enclosing_write = _find_enclosing_write(path, writes)

@@ -24,6 +24,8 @@ POLICY = '{"a": 1, "b": 2}'
         ("input", None, False, None, True),
         ("input", POLICY, '{"b":2,"a":1}', '{"a":3}', False),
         ("input", POLICY, '{"b":2,"a":"*"}', '{"a":3}', True),
+        ("input", '["get", "put"]', '["put","get"]', '["get"]', False),
+        ("input", '["get", "put"]', '["put","get"]', '["get", "put"]', True),
     ],
 )
 def test_drift_is_what_the_plan_overwrites(tofu, argument, stored, live, planned, is_drift):  # noqa: F811, PLR0913, PLR0917
