@@ -55,7 +55,7 @@ steps:
       resource "terraform_data" "host" { input = "${var.host} with q7z" }
   - deploy: recorded
     stack: source
-    hash: "3db3808b093716a4"  # of a preview without the key
+    hash: "1f18c5bbf4d778fc"  # of a preview without the key
     environment: {SLUICEWAY_SEAL_KEY: CANARY-credentials-0123456789abcdefghij}
   # A secret that is too short for the log's masker is still hidden in the reader's values.
   - write: source/pin.tf

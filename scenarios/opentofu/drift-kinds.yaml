@@ -91,7 +91,7 @@ steps:
     name: repair # with the hash of the drift check, it needs only the refreshing plan
     stack: 'shop:items'
     repair_drift: true
-    hash: 071f28dbf64c94ca
+    hash: 3bba48ef79f18d93
     environment: {SLUICEWAY_SEAL_KEY: one-key-for-the-take-and-its-replay}
   - outside: [shelf, jam, unread]
   - {drift: recorded, name: unreadable, stack: 'shop:inputs'}

@@ -55,10 +55,10 @@ steps:
   - {drift: recorded, name: input-replaces, stack: 'shop:change-and-input-replaces'}
 
   # With the approved hash, the refreshing plan is enough.
-  - {deploy: recorded, name: approved, stack: 'shop:change-and-drift', hash: 1de13da960ff595c, environment: *key}
+  - {deploy: recorded, name: approved, stack: 'shop:change-and-drift', hash: 4e69e9602526213c, environment: *key}
   - deploy: recorded
     name: approved-repair
     stack: 'shop:input-updates'
     repair_drift: true
-    hash: 2d5d061eede67db5
+    hash: 6d1ae3c43b2fad3f
     environment: *key

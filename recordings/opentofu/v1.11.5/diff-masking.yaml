@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.11.5}
 digest: sha256:79899b85aa112db7a1833b3519ddadc04d0514461dc52d249dcadecba4fc2e18
-scenario_digest: sha256:057062efcd10446c64f6eaefbd900ff1
+scenario_digest: sha256:45fd992090c5bf60969c3623b2a2ebaf
 steps:
 - diff: diff
   files:

@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.11.5}
 digest: sha256:151d25d769b3a142f4ffad937d73143cf2a393ad6e8405232ea591d4f07c7c33
-scenario_digest: sha256:f778c5672238df7abc381a3029230e2b
+scenario_digest: sha256:fcbb1cd264e395f5901408375e9db6dd
 steps:
 - drift: drift
   files:

@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.11.5}
 digest: sha256:7346bbf207b54743b7f97df3e7bb6d023b2e15132ca3d8c0eb9e71c8bce624ac
-scenario_digest: sha256:8e43c181cd74c877719727260d1480d8
+scenario_digest: sha256:318fee70537a1b37a18f2eb2e3acff76
 steps:
 - diff: diff
   files:

@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
 digest: sha256:637328efe037464fc23e33301623990171085a6e94a6f045bec84bdf07795b40
-scenario_digest: sha256:057062efcd10446c64f6eaefbd900ff1
+scenario_digest: sha256:45fd992090c5bf60969c3623b2a2ebaf
 steps:
 - diff: diff
   files:

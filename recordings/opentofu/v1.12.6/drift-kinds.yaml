@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
 digest: sha256:0e779e6beda02ffc4fb6198cba6623fabf5d168596e2c54e68fa9ac09c93ac54
-scenario_digest: sha256:f778c5672238df7abc381a3029230e2b
+scenario_digest: sha256:fcbb1cd264e395f5901408375e9db6dd
 steps:
 - drift: drift
   files:

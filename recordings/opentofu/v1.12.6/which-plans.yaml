@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: none
 versions: {opentofu: v1.12.6}
 digest: sha256:ac598e005c0ac782b8e1903d06818cdead2e0b33fdb9e3a513c044e757343576
-scenario_digest: sha256:8e43c181cd74c877719727260d1480d8
+scenario_digest: sha256:318fee70537a1b37a18f2eb2e3acff76
 steps:
 - diff: diff
   files:

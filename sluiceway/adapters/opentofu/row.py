@@ -112,7 +112,7 @@ def _seal(run: PlanRun, analysis: PlanAnalysis, preview: Preview, saved_plan: Sa
         seals = replace(seals, varying=tuple(dict.fromkeys(varying)))
         notes += [source.describe() for source in unstable]
     else:
-        uncovered = tuple(list_unsealed_sources(analysis))
+        uncovered = (*list_unsealed_sources(analysis), *(wrapping.uncovered if wrapping else ()))
         seals = Seals(None, _NO_SEAL_KEY, target, uncovered=uncovered)
         inputs = {}
     if gaps := list(describe_gaps(analysis, named_files, files.passed_over if files else ())):

@@ -12,11 +12,12 @@ import pytest
 
 from sluiceway.adapters.opentofu import opentofu
 from sluiceway.model.stacks import Stack
-from sluiceway.processes import Command, Outcome
+from sluiceway.processes import Command, Outcome, ProcessRunner
 from sluiceway.processes.environment import command_environment
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import preview_stack, preview_stacks
 from tests.fakes import CONFLICT, World, override
+from tests.runs.test_covered_files import ENVIRONMENT as GIT_ENVIRONMENT
 
 PRINTED = {path.stem: path.read_text(encoding="utf-8") for path in Path(__file__).with_name("update").iterdir()}
 NET = Stack("net", "net", "opentofu", {"workspace": "prod", "varFiles": ["prod.tfvars"]})
@@ -40,11 +41,15 @@ class Tofu:
 
     def wait(self):
         command = self.calls[-1]
+        if command.argv[0] == "git":
+            with ProcessRunner(environment=GIT_ENVIRONMENT, relay=print, shown=print, limit=1) as runner:
+                return runner.run(command)
         stdout = self.printed.get(command.argv[1], "")
         for file in (Path(word[5:]) for word in command.argv if word.startswith("-out=")):
             self.modes.append(stat.S_IMODE(file.stat().st_mode))
             with zipfile.ZipFile(file, "w") as archive:
-                archive.writestr("tfstate", json.dumps({"serial": 1, "lineage": self.lineage}))
+                for name in ("tfstate", "tfstate-prev"):
+                    archive.writestr(name, json.dumps({"serial": 1, "lineage": self.lineage}))
         for line in stdout.splitlines() if command.watch else ():
             command.watch(line)
         return Outcome("exited", 0, stdout.encode())

@@ -1,4 +1,4 @@
-"""Which files and values an approval covers, and what the row says of the others. The plan is that of ``update/``."""
+"""Which inputs an approval covers besides the values on its row. The plan is that of ``update/``."""
 
 import json
 
@@ -20,53 +20,6 @@ def write(tofu, files):
 
 def unknown_argument(expression):
     return f'resource "terraform_data" "a" {{\noutput = {expression}\n}}\nlocals {{ env = "prod" }}\n'
-
-
-def gaps(row):
-    return " ".join(note for note in row.notes if "can't cover" in note)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "expression",
-    [
-        'file(format("%s/../cfg/%s.yaml", path.module, local.env))',
-        'file(format("../cfg/%[2]s.%[1]s", "yaml", local.env))',
-        '[for path in fileset("${path.module}/../cfg", "*.yaml") : file("${path.module}/../cfg/${path}")]',
-        'templatefile("plain.tftpl", {})',
-    ],
-)
-def test_hash_covers_a_file_outside_the_module_if_its_path_is_known(tofu, expression):
-    def row(role):
-        template = '${file("../cfg/prod.yaml")}'
-        write(tofu, {"main.tf": unknown_argument(expression), "../cfg/prod.yaml": role, "plain.tftpl": template})
-        return tofu.preview()
-
-    assert row("reader").hash != row("admin").hash
-    assert not gaps(row("reader"))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "expression",
-    [
-        'file(join("/", ["..", "cfg", "prod.yaml"]))',
-        'file("${dirname(abspath(path.root))}/cfg/prod.yaml")',
-        'file("./${lower("X")}/../../cfg/prod.yaml")',
-        'file("../../${lower("X")}")',
-        'templatefile("computed.tftpl", { env = local.env })',
-    ],
-)
-def test_the_row_names_code_that_may_read_a_file_anywhere(tofu, expression):
-    write(tofu, {"main.tf": unknown_argument(expression), "computed.tftpl": '${file("../cfg/${env}.yaml")}'})
-
-    assert "files that are read by a computed path (terraform_data.a)" in gaps(tofu.preview())
-
-
-def test_computed_path_needs_no_note_if_the_plan_has_the_result(tofu):
-    write(tofu, {"main.tf": 'resource "terraform_data" "a" { input = file(join("/", ["..", "x"])) }'})
-
-    assert not gaps(tofu.preview())
 
 
 def test_hash_covers_the_variable_that_selects_a_provider_in_json(tofu):
@@ -101,14 +54,6 @@ def test_hash_ignores_a_directory_named_like_an_attribute(tofu):
     assert hash_with("a") == hash_with("b")
 
 
-def test_an_untracked_file_of_a_provider_is_named_as_not_covered(tofu, monkeypatch):
-    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.list_tracked_files", lambda *_: set())
-    code = 'resource "terraform_data" "a" {}\nprovider "terraform" { account = file("account.txt") }'
-    write(tofu, {"main.tf": code, "account.txt": "1"})
-
-    assert "only providers use (account.txt)" in gaps(tofu.preview())
-
-
 def test_moved_deploy_names_a_provider_secret_in_a_var_file(tofu):
     code = 'resource "terraform_data" "a" {}\nvariable "t" { sensitive = true }\nprovider "terraform" { token = var.t }'
     write(tofu, {"main.tf": code, "job.auto.tfvars": 't = "the first token"'})
@@ -116,21 +61,6 @@ def test_moved_deploy_names_a_provider_secret_in_a_var_file(tofu):
     write(tofu, {"job.auto.tfvars": 't = "the second token"'})
 
     assert "from job to job: var.t if a var file sets it." in tofu.deploy(lambda _row: Approved(approved)).notes[-2]
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("has_git", [True, False])
-def test_unknown_path_covers_only_tracked_files(tofu, monkeypatch, has_git):
-    def hash_with(files):
-        write(tofu, files)
-        return tofu.preview().hash
-
-    tracked = {tofu.world.root.resolve() / "net/policy.json"} if has_git else None
-    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.list_tracked_files", lambda *_: tracked)
-    first = hash_with({"main.tf": unknown_argument('file(lower("POLICY.JSON"))'), "policy.json": "reader"})
-
-    assert (hash_with({"kubeconfig": "of this job"}) == first) == has_git
-    assert hash_with({"policy.json": "admin"}) != first
 
 
 def test_hash_covers_a_file_outside_the_repo_from_any_checkout(tofu, tmp_path_factory):
@@ -145,14 +75,7 @@ def test_hash_covers_a_file_outside_the_repo_from_any_checkout(tofu, tmp_path_fa
 
     assert elsewhere.preview().hash == approved
     key.write_text("another key")
-    assert "the untracked file id.pub." in elsewhere.deploy(lambda _row: Approved(approved)).notes[-2]
-
-
-def test_moved_deploy_names_an_untracked_file_outside_the_stack_directory(tofu, monkeypatch):
-    monkeypatch.setattr("sluiceway.adapters.opentofu.seal.files.list_tracked_files", lambda *_: set())
-    write(tofu, {"main.tf": unknown_argument('filemd5("../build/app.zip")'), "../build/app.zip": "built"})
-
-    assert "the untracked file ../build/app.zip." in tofu.deploy(lambda _row: Approved("0" * 16)).notes[-2]
+    assert elsewhere.preview().hash != approved
 
 
 @pytest.mark.parametrize(
@@ -184,3 +107,62 @@ def test_hash_covers_all_code_if_the_arguments_of_an_object_cannot_be_judged(tof
         return tofu.preview().hash
 
     assert hash_with("reader") != hash_with("admin")
+
+
+def with_program(tofu, timestamp, *, code, actions=("update",)):
+    plan = json.loads(PRINTED["show"])
+    program = {"address": "data.external.now", "mode": "data", "values": {"result": {"timestamp": timestamp}}}
+    plan["prior_state"]["values"]["root_module"]["resources"].append(program)
+    plan["resource_changes"][0]["change"]["actions"] = actions
+    plan["variables"] = {"run": {"value": timestamp}}
+    tofu.printed["show"] = json.dumps(plan)
+    write(tofu, {"main.tf": f'variable "run" {{}}\ndata "external" "now" {{}}\n{code}'})
+    return tofu.preview()
+
+
+@pytest.mark.parametrize("value", ["data.external.now.result.timestamp", "var.run"])
+@pytest.mark.parametrize(
+    "case",
+    [
+        ("other", "", ["create"], False),
+        ("a", "", ["update"], False),
+        ("a", "when = destroy", ["create"], False),
+        ("a", "", ["delete"], False),
+        ("a", "", ["create"], True),
+        ("a", "", ["delete", "create"], True),
+        ("a", "when = destroy", ["delete"], True),
+    ],
+)
+def test_an_input_of_a_provisioner_counts_only_if_that_runs(tofu, value, case):
+    owner, when, actions, counts = case
+    provisioner = f'provisioner "local-exec" {{\n{when}\ncommand = "echo ${{{value}}}"\n}}'
+    code = unknown_argument("1") + f'resource "terraform_data" "{owner}" {{\n{provisioner}\n}}'
+    first, second = (with_program(tofu, time, code=code, actions=actions) for time in ("1700000001", "1700000002"))
+
+    assert (first.hash != second.hash) == counts
+    assert any(effect.kind == "run" for effect in first.effects) == counts
+    assert any("won't last" in note for note in first.notes) == (counts and value.startswith("data"))
+    assert "1700000001" not in repr((first.effects, first.notes))
+
+
+def test_hash_covers_what_a_provisioner_reads_of_the_object_that_is_deleted(tofu):
+    def hash_with(value):
+        plan = json.loads(PRINTED["show"].replace("CANARY-1", value))
+        plan["resource_changes"][0]["change"] |= {"actions": ["delete"], "after": None}
+        tofu.printed["show"] = json.dumps(plan)
+        return tofu.preview().hash
+
+    assert hash_with("logs") == hash_with("data")
+    provisioner = {"local-exec": {"when": "destroy", "command": "rm -r ${self.input}"}}
+    write(
+        tofu,
+        {"main.tf": "", "a.tf.json": json.dumps({"resource": {"terraform_data": {"a": {"provisioner": provisioner}}}})},
+    )
+    assert hash_with("logs") != hash_with("data")
+
+
+@pytest.mark.parametrize(("argument", "is_said"), [("input", True), ("triggers_replace", False)])
+def test_preview_says_that_a_hash_with_the_time_of_the_plan_will_not_last(tofu, argument, is_said):
+    write(tofu, {"main.tf": f'resource "terraform_data" "a" {{ {argument} = plantimestamp() }}'})
+
+    assert any("won't last, because the row reads plantimestamp()" in note for note in tofu.preview().notes) == is_said

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.live.opentofu.repo import TofuRepo
+from tests.live.opentofu.repo import TofuRepo, item
 from tests.live.repo import SECRET
 
 pytestmark = pytest.mark.live
@@ -42,6 +42,25 @@ def test_a_command_or_a_late_value_that_changed_does_not_go_out(repo: TofuRepo) 
     assert repo.deploy(approved).row["outcome"] == "deployed"
 
 
+def test_an_approval_ends_with_the_values_that_it_would_replace(repo: TofuRepo) -> None:
+    def write(size: int) -> None:
+        repo.module(item("db", size=size))
+
+    write(10)
+    first_deploy = repo.preview().row["hash"]
+    write(2000)
+    assert (repo.deploy(first_deploy).row["outcome"], repo.items()) == ("moved", {})
+
+    write(7)
+    repo.put_out()
+    write(30)
+    approved = repo.preview().row["hash"]
+    write(3650)
+    repo.put_out()
+    write(30)
+    assert (repo.deploy(approved).row["outcome"], repo.items()["db"]["size"]) == ("moved", 3650)
+
+
 SIGNED_IN = """
 variable "token" { ephemeral = true }
 variable "session" {}
@@ -55,7 +74,7 @@ resource "shelf_item" "late" { name = terraform_data.first.id }
 
 def test_job_specific_values_are_excluded_and_named_on_the_row(repo: TofuRepo) -> None:
     repo.environment["SLUICEWAY_SEAL_KEY"] = "a key of our own, long enough to be one"
-    repo.module(SIGNED_IN, 'variable "build" { default = 1 }')
+    repo.module(SIGNED_IN.replace("true ", "true ${var.build} "), 'variable "build" { default = 1 }')
 
     previewed = repo.preview(TF_VAR_token="one", TF_VAR_session=str(repo.machine / "bin"))  # noqa: S106
     assert "can't cover ephemeral values (var.token)" in previewed.notes

@@ -81,9 +81,12 @@ class PossibleStrings:
         reader = _ExpressionReader(self, node, expression, depth=0)
         return reader.read_range(0, len(reader.tokens))
 
-    def files_read(self, node: Node, expression: Expression) -> Iterator[tuple[str, str]]:
+    def files_read(
+        self, node: Node, expression: Expression, *, is_template_file: bool = False
+    ) -> Iterator[tuple[str, str]]:
         """Yield the name of each file function, with each path that it can be called with."""
         reader = _ExpressionReader(self, node, expression, depth=0)
+        reader.is_template_file = is_template_file
         for index, token in enumerate(reader.tokens):
             if not reader.is_call(index) or not _FILE_FUNCTION.fullmatch(token.text):
                 continue
@@ -143,6 +146,7 @@ class _ExpressionReader:
         self, stack_strings: PossibleStrings, node: Node, expression: Expression, depth: int
     ) -> None:
         self.tokens = hcl.flatten(expression)
+        self.is_template_file = False
         self._stack_strings = stack_strings
         self._node = node
         self._depth = depth
@@ -241,8 +245,8 @@ class _ExpressionReader:
             return self._read_loop_variable(name)
 
         if not steps:
-            # A bare word is a keyword, the key of an object, `true` or `false`.
-            return set() if name in _KEYWORDS else {name}
+            # A bare word is a keyword, a key, `true`, `false`, or a variable of a template file.
+            return set() if name in _KEYWORDS else {UNKNOWN if self.is_template_file else name}
         if name == "path":
             return {self._stack_strings.module_path(self._node) if steps[0] == "module" else "."}
         if name == "terraform":

@@ -133,17 +133,18 @@ class NamedFiles:
 
         patterns = self._patterns_by_node[node] = set()
         templates: set[Path] = set()
-        pending = [expression for _, expression in self._configuration.attributes(node)]
+        pending = [(expression, False) for _, expression in self._configuration.attributes(node)]
         while pending:
-            expression = pending.pop()
+            expression, is_template_file = pending.pop()
             if not any("file" in token for token in expression):
                 continue
-            for function, pattern in self._strings.files_read(node, expression):
+            calls = self._strings.files_read(node, expression, is_template_file=is_template_file)
+            for function, pattern in calls:
                 patterns.add(pattern)
                 if function == "templatefile":
                     new_templates = set(self._expand(pattern)) - templates
                     templates |= new_templates
-                    pending += [(Quoted(read_text(file)),) for file in new_templates]
+                    pending += [((Quoted(read_text(file)),), True) for file in new_templates]
         return patterns
 
     def _find_read_files(self, nodes: Iterable[Node]) -> set[Path]:
