@@ -203,6 +203,8 @@ class Preview:
     """The outputs that the deploy would add, change or remove, or whose values are unknown."""
     files: CoveredFiles | None = field(default=None, repr=False, compare=False)
     """What ``Workplace.cover_files`` returned. It needs ``seals``."""
+    expired: tuple[Change, ...] = ()
+    """Deletes that an approved row may have had, of objects that have since deleted themselves."""
 
     def hash_with(self, drift: tuple[Change, ...] = ()) -> str:
         """Return the hash of a row that has these changes and ``drift``."""
@@ -211,8 +213,8 @@ class Preview:
     def seal_diff(self, drift: tuple[Change, ...] = ()) -> Diff:
         """Return all that the hash of such a row covers."""
         diff = replace(self.diff, drift=drift, seal="")
-        if not diff.has_work:
-            return diff if self.upkeep else replace(diff, effects=())
+        if not diff.has_work and not (self.upkeep and diff.effects):
+            return replace(diff, effects=())
 
         files_effects = [self.files.effect] if self.files and self.files.effect else []
         effects = (*diff.effects, *files_effects)

@@ -1,6 +1,6 @@
 """The plans that a preview saves for the deploy."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Self
 
@@ -23,6 +23,8 @@ class KubectlPlan:
     pairs: tuple[Pair, ...] = field(default=(), repr=False)
     changed_keys: Mapping[str, frozenset[str]] = field(default_factory=dict)
     """The changed keys of each object on the row, by its address."""
+    reset_keys: Mapping[str, Collection[str]] = field(default_factory=dict)
+    """Those of them whose old value the approval does not cover."""
     needs_force: bool = False
     """Whether the apply needs ``--force-conflicts``."""
     prune_digest: str | None = field(default=None, repr=False)

@@ -26,6 +26,7 @@ from sluiceway.adapters.kubernetes.objects import (
     is_built_in,
 )
 from sluiceway.model.facts import Collateral
+from sluiceway.model.notes import REPEATS_EFFECT, Note
 from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.trees import get_at_path
 
@@ -143,9 +144,12 @@ def is_deleted_with(stateful_set: LiveObject, claim: LiveObject) -> bool:
 def describe_lost_contents(live: LiveObject) -> Iterator[str]:
     """Yield a warning if deleting ``live`` deletes objects that no row lists."""
     if live.is_namespace:
-        yield f"{live.address} is deleted with everything that is in that namespace"
+        contents = "everything that is in that namespace"
     elif is_definition(live):
-        yield f"{live.address} is deleted with every object of its kind, in every namespace"
+        contents = "every object of its kind, in every namespace"
+    else:
+        return
+    yield Note(f"{live.address} is deleted with {contents}", REPEATS_EFFECT)
 
 
 def is_stateful_set(live: LiveObject) -> bool:

@@ -18,11 +18,13 @@ def read_old_values(
 ) -> tuple[OldValue, ...]:
     """Return the live value of each changed key. ``reset_keys`` are those the code doesn't change.
 
-    A Secret has none here: :func:`read_old_secret` gives its values to the slow digest. Nor
-    has a Job that may expire before the deploy.
+    Of a Secret, only the paths are given: :func:`read_old_secret` takes its values to the slow
+    digest. A Job that may expire before the deploy has none.
     """
-    if live.is_secret or live.deletes_itself:
+    if live.deletes_itself:
         return ()
+    if live.is_secret:
+        return tuple(OldValue(key, None) for key in keys if key not in _DERIVED_KEYS)
     # The size of a StatefulSet decides which volumes it loses.
     never_reset = ("spec.replicas", "spec.ordinals.start") if is_stateful_set(live) else ()
     return tuple(

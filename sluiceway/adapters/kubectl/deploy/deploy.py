@@ -87,7 +87,7 @@ def _prepare_apply(plan: KubectlPlan) -> Kubectl:
         return plan.saved.kubectl
 
     kubectl = plan.saved.kubectl.with_force()
-    check_no_new_writes(kubectl, plan.pairs, plan.changed_keys)
+    check_no_new_writes(kubectl, plan.pairs, plan.reset_keys)
     if plan.replacements:
         adopt_client_side_entries(kubectl, plan.replacements, plan.changed_keys)
     return kubectl

@@ -9,10 +9,17 @@ from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
 from sluiceway.adapters.kubectl.cluster.listings import KubectlReader
-from sluiceway.adapters.kubectl.cluster.live_objects import read_key
+from sluiceway.adapters.kubectl.cluster.live_objects import read_fallback_key, read_key
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pairing
+from sluiceway.adapters.kubectl.manifests.public_code import cover_stack_files
+from sluiceway.adapters.kubectl.manifests.rendering import Rendered
 from sluiceway.adapters.kubectl.plan import DestroyPlan
-from sluiceway.adapters.kubectl.preview.seals import compute_other_seals, compute_seals
+from sluiceway.adapters.kubectl.preview.effects import list_delete_effects, list_expired_deletes
+from sluiceway.adapters.kubectl.preview.seals import (
+    compute_other_seals,
+    compute_seals,
+    seal_deletes,
+)
 from sluiceway.adapters.kubectl.pruning.candidates import read_candidates
 from sluiceway.adapters.kubectl.pruning.dependents import (
     exclude_needed_containers,
@@ -34,15 +41,15 @@ from sluiceway.adapters.kubectl.pruning.rules import (
 )
 from sluiceway.adapters.kubernetes import crd
 from sluiceway.adapters.kubernetes.collateral import find_collateral, is_definition
-from sluiceway.adapters.kubernetes.digests import SealInput, cluster_digest
+from sluiceway.adapters.kubernetes.digests import build_footprint, cluster_digest
 from sluiceway.adapters.kubernetes.neighbours import Neighbour
 from sluiceway.adapters.kubernetes.object_changes import delete_change
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Diff, sort_changes
+from sluiceway.model.effects import sort_effects
 from sluiceway.model.facts import Facts
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
-from sluiceway.model.rows import Footprint
 from sluiceway.model.text import join_names
 
 _NO_INVENTORY_NOTE = (
@@ -72,17 +79,21 @@ def preview_destroy(workplace: Workplace, *, keep: bool) -> Preview:
         kubectl.files.remove_set()
 
     deleted = [*(candidate.live for candidate in pruning.deletes), *inventory.config_maps]
-    key_uid = read_key(kubectl, inventory.namespace)
-    seal_inputs = [SealInput(live.address, live.uid) for live in deleted]
+    own_uid = read_key(kubectl, inventory.namespace)
+    key_uid = own_uid or read_fallback_key(kubectl)
+    seal_inputs = seal_deletes(deleted)
     cluster = cluster_digest(workplace, kubectl.target.context)
+    changes = sort_changes([delete_change(live) for live in deleted])
     return Preview(
-        Diff(stack_id, sort_changes([delete_change(live) for live in deleted])),
+        Diff(stack_id, changes, effects=sort_effects(list_delete_effects(deleted))),
         notes=pruning.notes if workplace.repository else (*pruning.notes, _NO_REPOSITORY_NOTE),
         plan=DestroyPlan(pruning) if keep else None,
         shape=tuple(f"destroy {live.address}" for live in deleted),
-        footprint=Footprint(cluster, tuple(live.address for live in deleted)),
+        footprint=build_footprint(cluster, key_uid, (live.address for live in deleted)),
         seals=compute_seals(kubectl, key_uid, seal_inputs),
-        other_seals=partial(compute_other_seals, key_uid, seal_inputs) if keep else None,
+        other_seals=partial(compute_other_seals, own_uid, seal_inputs) if keep else None,
+        files=cover_stack_files(workplace, Rendered(b"", ()), deleted),
+        expired=list_expired_deletes(pruning),
         facts=_collect_facts(kubectl, pruning) if workplace.wants_facts else None,
     )
 
@@ -116,6 +127,8 @@ def _plan_deletes(kubectl: Kubectl, inventory: Inventory) -> Pruning:
         leaving_mark=inventory.leaving_mark,
         deletes=tuple(deletes),
         notes=tuple(notes),
+        candidates=search.candidates,
+        removed_refs=tuple(inventory.refs),
         is_destroy=True,
     )
 

@@ -220,9 +220,8 @@ class KustomizeSources:
         data = read_regular_file(file, MAX_SET_BYTES)
         if data is None:
             return None
-        if decrypts:
-            data = self._reader.decrypt(self._in_checkout(file), data)
-        self._unfilled[file] = data
+        path = self._in_checkout(file)
+        self._unfilled[file] = self._reader.read_generator_input(path, data, decrypts=decrypts)
         return file
 
     def _in_checkout(self, file: Path) -> Path:

@@ -40,7 +40,7 @@ from sluiceway.adapters.kubectl.manifests.paths import (
 )
 from sluiceway.adapters.kubectl.manifests.placeholders import unlisted_placeholder_notes
 from sluiceway.adapters.kubectl.manifests.private_copy import KustomizeSources
-from sluiceway.adapters.kubectl.manifests.sources import SourceReader
+from sluiceway.adapters.kubectl.manifests.sources import SourceFile, SourceReader
 from sluiceway.adapters.kubectl.private_files import SOURCES_DIRECTORY
 from sluiceway.adapters.kubectl.target import KubectlTarget
 from sluiceway.adapters.kubernetes import gojson
@@ -70,6 +70,8 @@ class Rendered:
     refusal: Reason | None = None
     """Why the set must not be sent to a cluster. The names of its objects can still be used."""
     has_decrypted: bool = False
+    has_remote_base: bool = False
+    files: tuple[SourceFile, ...] = ()
 
 
 def render(
@@ -104,7 +106,9 @@ def render(
         rendered = _accept_empty_set(workplace, commands.target, rendered)
     reader.placeholders.check_result(rendered.manifests, workplace.stack.path)
     notes = (*rendered.notes, *unlisted_placeholder_notes(rendered.manifests, workplace.settings))
-    return replace(rendered, notes=notes, has_decrypted=reader.has_decrypted)
+    return replace(
+        rendered, notes=notes, has_decrypted=reader.has_decrypted, files=tuple(reader.files)
+    )
 
 
 def render_files(
@@ -180,7 +184,12 @@ def _run_kustomize(
         f"{location} reads a remote base: its content is not in this repo"
         for location in inputs.remote_bases
     ]
-    return replace(rendered, notes=(*rendered.notes, *notes), empty_files=tuple(inputs.empty_files))
+    return replace(
+        rendered,
+        notes=(*rendered.notes, *notes),
+        empty_files=tuple(inputs.empty_files),
+        has_remote_base=bool(notes),
+    )
 
 
 def _read_manifest_file(path: Path, root: Path, max_bytes: int) -> bytes:

@@ -1,6 +1,7 @@
 """Reads a stack's source files: decrypts those that SOPS encrypted, and fills in ``set``."""
 
 from collections.abc import Collection
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from sluiceway.adapters import decryption
@@ -17,6 +18,15 @@ class NeedsOwnWorkplace(Exception):
     """Another stack can't be rendered from here, because it needs its own keys or settings."""
 
 
+@dataclass(frozen=True, slots=True)
+class SourceFile:
+    """A file as the repo has it. Unless it ``is_yaml``, a generator includes it."""
+
+    path: Path
+    data: bytes = field(repr=False)
+    is_yaml: bool
+
+
 class SourceReader:
     """Turns the content of a file in the repo into what kubectl or kustomize gets."""
 
@@ -31,9 +41,11 @@ class SourceReader:
         self._plain_kinds = plain_kinds
         self.placeholders = Placeholders(workplace.settings)
         self.has_decrypted = False
+        self.files: list[SourceFile] = []
 
     def read_yaml(self, path: Path, data: bytes, *, is_kustomize_config: bool = False) -> bytes:
         """Prepare manifests, a patch or a kustomization."""
+        self.files.append(SourceFile(path, data, is_yaml=True))
         data = self._decrypt_objects(path, data)
         if not self.placeholders:
             return data
@@ -45,15 +57,19 @@ class SourceReader:
         filled = self.placeholders.fill_yaml(text, is_kustomize_config=is_kustomize_config)
         return _encode(filled)
 
+    def read_generator_input(self, path: Path, data: bytes, *, decrypts: bool) -> bytes:
+        self.files.append(SourceFile(path, data, is_yaml=False))
+        return self._decrypt(path, data) if decrypts else data
+
     def fill_bytes(self, data: bytes) -> bytes:
         """Fill a file that a generator includes as it is, and that may be binary."""
         if not self.placeholders:
             return data
         return _encode(self.placeholders.fill_text(data.decode("utf-8", "surrogateescape")))
 
-    def decrypt(self, path: Path, data: bytes) -> bytes:
+    def _decrypt(self, path: Path, data: bytes) -> bytes:
         """Return the plain text of a file if SOPS encrypted it, and otherwise ``data``."""
-        if not _is_encrypted(data):
+        if not is_encrypted(data):
             return data
         if self._is_neighbour:
             raise NeedsOwnWorkplace
@@ -62,7 +78,7 @@ class SourceReader:
 
     def _decrypt_objects(self, path: Path, data: bytes) -> bytes:
         """Decrypt a file, except for the objects that something in the cluster decrypts."""
-        if not _is_encrypted(data):
+        if not is_encrypted(data):
             return data
         text = data.decode("utf-8-sig", "replace")
         documents = ciphertext.split_documents(text)
@@ -73,7 +89,7 @@ class SourceReader:
         if all(for_operator) or may_be_for_operator:
             return data
 
-        plain_text = self.decrypt(path, data)
+        plain_text = self._decrypt(path, data)
         plain_documents = ciphertext.split_documents(plain_text.decode("utf-8", "surrogateescape"))
         if not any(for_operator) or len(plain_documents) != len(documents):
             return plain_text
@@ -82,7 +98,7 @@ class SourceReader:
         return _encode("---\n".join(chosen))
 
 
-def _is_encrypted(data: bytes) -> bool:
+def is_encrypted(data: bytes) -> bool:
     return _CIPHERTEXT_MARKER in data and is_decryptable(data.decode("utf-8-sig", "replace"))
 
 

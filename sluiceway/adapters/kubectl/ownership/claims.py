@@ -57,6 +57,20 @@ class ObjectClaims:
     caveat: str | None = None
     """Why the claims may be incomplete."""
 
+    def list_reset_keys(self) -> tuple[str, ...]:
+        """Return the keys that a controller has written, or that someone has scaled.
+
+        The cluster forgets what the stack last applied to a field that it lost, so the code may
+        have changed too. What else a person wrote therefore counts as an old value.
+        """
+        paths = [
+            path
+            for claim in self.claims
+            for path in claim.drifted_paths
+            if path[-1] == "replicas" or not is_user_command(claim.entry)
+        ]
+        return format_paths(self.before, paths)
+
     def format_owners(
         self, owned_paths: Iterable[tuple[ManagedFieldsEntry, Iterable[Path]]]
     ) -> tuple[Holder, ...]:

@@ -48,6 +48,8 @@ class OwnershipReport:
     needs_force: bool
     """Whether the apply needs ``--force-conflicts``."""
     notes: tuple[str, ...]
+    reset_keys: Mapping[str, Collection[str]]
+    """The keys of each object that something like an autoscaler has changed."""
     unattributed_addresses: tuple[str, ...] = ()
     """The changed objects whose managed fields can't show whether someone changed them by hand."""
 
@@ -100,6 +102,7 @@ def analyse_ownership(
         blocker=_find_conflict(kubectl, claims.values()),
         needs_force=target.force_conflicts or _needs_force(pairing, claims),
         notes=_respelling_notes(pairing, claims, target.manager),
+        reset_keys={address: claims[address].list_reset_keys() for address in claims},
         unattributed_addresses=tuple(address for address in claims if claims[address].caveat),
     )
 

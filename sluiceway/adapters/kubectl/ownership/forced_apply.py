@@ -28,9 +28,9 @@ from sluiceway.model.text import join_names
 
 
 def check_no_new_writes(
-    kubectl: Kubectl, pairs: Iterable[Pair], row_keys: Mapping[str, frozenset[str]]
+    kubectl: Kubectl, pairs: Iterable[Pair], approved_keys: Mapping[str, Collection[str]]
 ) -> None:
-    """Read the objects again, and end the deploy as moved if it would overwrite a new value."""
+    """End the deploy as moved if it would overwrite a new value, except at ``approved_keys``."""
     # An object can't be read before its namespace or its kind exists.
     readable = {pair.address: pair for pair in pairs if not (pair.created and pair.is_predicted)}
     refs = [
@@ -41,7 +41,9 @@ def check_no_new_writes(
     addresses = []
     for current in read_by_name(kubectl, refs, newer=True):
         previewed = readable.get(current.address)
-        if _would_overwrite(kubectl.target, previewed, current, row_keys.get(current.address, ())):
+        if _would_overwrite(
+            kubectl.target, previewed, current, approved_keys.get(current.address, ())
+        ):
             addresses.append(current.address)
     if not addresses:
         return
@@ -57,7 +59,10 @@ def check_no_new_writes(
 
 
 def _would_overwrite(
-    target: KubectlTarget, previewed: Pair | None, current: LiveObject, row_keys: Collection[str]
+    target: KubectlTarget,
+    previewed: Pair | None,
+    current: LiveObject,
+    approved_keys: Collection[str],
 ) -> bool:
     if previewed is None or previewed.live is None:
         # Someone has created the object since the preview.
@@ -67,7 +72,7 @@ def _would_overwrite(
     written_paths = [
         path
         for path in differing_paths(previewed.live, current.tree)
-        if not ignored.covers(path) and write_path(path) not in row_keys
+        if not ignored.covers(path) and write_path(path) not in approved_keys
     ]
     if not written_paths:
         return False

@@ -9,10 +9,10 @@ from sluiceway.adapters.kubectl.client_side.removals import Removals
 from sluiceway.adapters.kubectl.cluster.listings import KubectlReader
 from sluiceway.adapters.kubectl.cluster.readings import Pair, Pairing
 from sluiceway.adapters.kubectl.ownership.drift import OwnershipReport
+from sluiceway.adapters.kubectl.preview.effects import predict_object
 from sluiceway.adapters.kubectl.saved_set import SavedSet
 from sluiceway.adapters.kubernetes.collateral import find_collateral, is_stateful_set
 from sluiceway.adapters.kubernetes.managed_fields import managed_entries
-from sluiceway.adapters.kubernetes.objects import TASK_KINDS, LiveObject
 from sluiceway.model.facts import Collateral, Facts
 from sluiceway.model.order import sorted_unique
 
@@ -27,7 +27,6 @@ def collect_facts(
     pairing: Pairing,
     ownership: OwnershipReport,
     removals: Removals,
-    taken_over: Sequence[LiveObject],
 ) -> tuple[Facts | None, list[str]]:
     """Return the facts if a rule needs them, and notes on what is unknown."""
     workplace = saved.kubectl.workplace
@@ -36,14 +35,6 @@ def collect_facts(
 
     changed_addresses = {change.address for change in ownership.changes}
     changed_pairs = [pair for pair in pairing.pairs if pair.address in changed_addresses]
-    code_types = [
-        pair.manifest.kind
-        for pair in changed_pairs
-        if (pair.manifest.group, pair.manifest.kind) in TASK_KINDS
-    ]
-
-    overwritten = [change.address for change in ownership.drift.drift]
-    overwritten += ownership.unattributed_addresses
     is_first_deploy = _is_first_deploy(saved, pairing)
     perhaps_deleted = []
     if saved.pruning is None and not is_first_deploy:
@@ -51,10 +42,9 @@ def collect_facts(
 
     facts = Facts(
         is_first_deploy,
-        code_types=sorted_unique(code_types),
-        overwritten=sorted_unique([*overwritten, *perhaps_deleted]),
+        # These are no effects, because nothing shows whether someone made a change by hand.
+        overwritten=sorted_unique([*ownership.unattributed_addresses, *perhaps_deleted]),
         collateral=_find_collateral(saved, changed_pairs, removals),
-        taken_over=sorted_unique(live.address for live in taken_over),
     )
     needs_note = perhaps_deleted and workplace.stack.rules.auto_deploy
     return facts, [_CREATES_NEED_PRUNE_NOTE] if needs_note else []
@@ -81,19 +71,5 @@ def _find_collateral(
         if pair.is_replaced:
             deleted[pair.address] = pair.live
         elif is_stateful_set(pair.live):
-            updated[pair.address] = (pair.live, _predict_object(pair, pair.live, removals))
+            updated[pair.address] = (pair.live, predict_object(pair, removals))
     return find_collateral(KubectlReader(saved.kubectl), deleted, updated)
-
-
-def _predict_object(pair: Pair, live: LiveObject, removals: Removals) -> LiveObject:
-    """Return the whole object after the deploy.
-
-    The diff lacks what an object loses because it was applied client-side, such as its replicas.
-    """
-    if pair.address in removals.trees:
-        _, tree = removals.trees[pair.address]
-    elif pair.diff:
-        _, tree = pair.diff.full_trees()
-    else:
-        tree = live.tree
-    return LiveObject(tree)

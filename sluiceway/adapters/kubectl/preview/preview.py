@@ -9,14 +9,22 @@ from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.kubectl.client_side.removals import Removals, find_removals
 from sluiceway.adapters.kubectl.cluster.client import Kubectl
+from sluiceway.adapters.kubectl.cluster.live_objects import read_fallback_key
 from sluiceway.adapters.kubectl.cluster.readings import ClusterReadings, Pairing, pair_manifests
 from sluiceway.adapters.kubectl.manifests.manifest import duplicate_object_error
+from sluiceway.adapters.kubectl.manifests.public_code import cover_stack_files
 from sluiceway.adapters.kubectl.manifests.rendering import secret_values
 from sluiceway.adapters.kubectl.ownership.drift import OwnershipReport, analyse_ownership
 from sluiceway.adapters.kubectl.plan import KubectlPlan
 from sluiceway.adapters.kubectl.preview.changes import list_changes
 from sluiceway.adapters.kubectl.preview.cross_check import check_object_names
 from sluiceway.adapters.kubectl.preview.dry_run import DryRun, dry_run_set
+from sluiceway.adapters.kubectl.preview.effects import (
+    list_effects,
+    list_expired_deletes,
+    list_takeovers,
+    with_old_values,
+)
 from sluiceway.adapters.kubectl.preview.facts import collect_facts
 from sluiceway.adapters.kubectl.preview.notes import assess_upkeep, assess_workloads, collect_notes
 from sluiceway.adapters.kubectl.preview.seals import (
@@ -28,13 +36,11 @@ from sluiceway.adapters.kubectl.private_files import PRUNE_FILE, content_digest
 from sluiceway.adapters.kubectl.pruning.candidates import format_delete_file
 from sluiceway.adapters.kubectl.pruning.planning import finalise_deletes
 from sluiceway.adapters.kubectl.saved_set import SavedSet, run_with_set
-from sluiceway.adapters.kubernetes.digests import (
-    cluster_digest,
-)
+from sluiceway.adapters.kubernetes.digests import build_footprint, cluster_digest
 from sluiceway.adapters.kubernetes.object_changes import delete_change
 from sluiceway.model.changes import Change, Diff, repeated_address
+from sluiceway.model.effects import sort_effects
 from sluiceway.model.facts import Facts
-from sluiceway.model.rows import Footprint
 from sluiceway.model.sides import Sensitive
 
 
@@ -51,10 +57,11 @@ def preview_stack(workplace: Workplace, *, keep: bool) -> Preview:
 
 def _preview_set(saved: SavedSet, *, keep: bool) -> Preview:
     kubectl = saved.kubectl
-    stack_id = kubectl.workplace.stack.id
+    workplace = kubectl.workplace
+    stack_id = workplace.stack.id
     fingerprint = content_digest(saved.content)
     if not kubectl.objects:
-        facts = Facts(is_first_deploy=True) if kubectl.workplace.wants_facts else None
+        facts = Facts(is_first_deploy=True) if workplace.wants_facts else None
         return Preview(Diff(stack_id), saved.rendered.notes, fingerprint=fingerprint, facts=facts)
 
     # Compare the set with the cluster.
@@ -78,27 +85,41 @@ def _preview_set(saved: SavedSet, *, keep: bool) -> Preview:
     )
     if dry_run.blocker:
         ownership = ownership.with_unrepairable_blocker(dry_run.blocker)
+    ownership = replace(ownership, changes=with_old_values(ownership, pairing))
 
     upkeep = assess_upkeep(saved, pairing, ownership, is_deploy=keep)
     workloads = assess_workloads(saved, pairing, is_deploy=keep)
-    facts, fact_notes = collect_facts(saved, pairing, ownership, removals, upkeep.taken_over)
+    facts, fact_notes = collect_facts(saved, pairing, ownership, removals)
     notes = [*workloads.notes, *collect_notes(saved, pairing), *removals.notes, *upkeep.notes]
-    seal_inputs = collect_seal_inputs(saved, pairing, changes)
+
+    # Work out what an approval covers.
+    effects = (
+        *list_effects(ownership, pairing, removals, saved.deletes),
+        *list_takeovers(upkeep.taken_over),
+    )
+    diff = Diff(stack_id, ownership.changes, effects=sort_effects(effects))
+    seal_inputs = collect_seal_inputs(saved, pairing, removals, diff)
+    key_uid = readings.key_uid or (read_fallback_key(kubectl) if changes else "")
+    needs_seal = bool(changes or effects)
+    files = cover_stack_files(workplace, saved.rendered, saved.deletes) if needs_seal else None
+    cluster = cluster_digest(workplace, kubectl.target.context)
     return Preview(
-        Diff(stack_id, ownership.changes),
+        diff,
         notes=tuple(dict.fromkeys((*notes, *fact_notes))),
         fingerprint=fingerprint,
         plan=_save_plan(saved, pairing, dry_run, ownership) if keep else None,
         upkeep=upkeep.is_needed,
         shape=_describe_shape(saved),
-        footprint=_build_footprint(kubectl, pairing),
-        seals=compute_seals(kubectl, readings.key_uid, seal_inputs),
+        footprint=build_footprint(cluster, key_uid, (pair.address for pair in pairing.pairs)),
+        seals=compute_seals(kubectl, key_uid, seal_inputs),
         other_seals=partial(compute_other_seals, readings.key_uid, seal_inputs) if keep else None,
+        files=files,
+        expired=list_expired_deletes(saved.pruning) if saved.pruning and keep else (),
         hindrance=ownership.blocker,
         drift=ownership.drift,
         running=workloads.are_running,
         facts=facts,
-        inputs=_list_secret_inputs(saved) if kubectl.workplace.wants_values else (),
+        inputs=_list_secret_inputs(saved) if workplace.wants_values else (),
     )
 
 
@@ -163,11 +184,16 @@ def _save_plan(
     if saved.deletes:
         prune_digest = files.write(PRUNE_FILE, format_delete_file(saved.deletes))
 
-    changed_keys = {change.address: frozenset(change.changed_keys) for change in ownership.changes}
+    changes = ownership.changes
+    changed_keys = {change.address: frozenset(change.changed_keys) for change in changes}
     return KubectlPlan(
         saved,
         pairing.pairs,
         changed_keys=changed_keys,
+        reset_keys={
+            change.address: {old.path for old in change.old_values if not old.is_covered}
+            for change in changes
+        },
         needs_force=ownership.needs_force,
         prune_digest=prune_digest,
         split=dry_run.split,
@@ -186,8 +212,3 @@ def _describe_shape(saved: SavedSet) -> tuple[str, ...]:
     for live in saved.deletes:
         lines.append(f"prune {live.api_version} {live.kind} {live.namespaced_name}")
     return tuple(lines)
-
-
-def _build_footprint(kubectl: Kubectl, pairing: Pairing) -> Footprint:
-    cluster = cluster_digest(kubectl.workplace, kubectl.target.context)
-    return Footprint(cluster, tuple(pair.address for pair in pairing.pairs))

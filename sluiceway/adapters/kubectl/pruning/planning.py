@@ -31,7 +31,7 @@ from sluiceway.adapters.kubectl.pruning.other_stacks import (
 )
 from sluiceway.adapters.kubectl.pruning.rules import Candidate, Rules, Verdicts
 from sluiceway.adapters.kubernetes.neighbours import namespace_loss_notes
-from sluiceway.adapters.kubernetes.objects import LiveObject
+from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
 from sluiceway.model.reasons import Reason
 
 
@@ -52,6 +52,8 @@ class Pruning:
     """Whether the inventory lacks the user's metadata, or an object, which it could never prune."""
     candidates: tuple[Candidate, ...] = ()
     """All objects that left the manifests and still exist, including those that are kept."""
+    removed_refs: tuple[ObjectRef, ...] = ()
+    """Those and the ones that are gone, as the inventory lists them."""
     is_destroy: bool = False
     """Whether no set is applied. ``listing`` and ``leaving_mark`` are then the current ones."""
 
@@ -94,6 +96,7 @@ def plan_pruning(kubectl: Kubectl) -> Pruning:
         notes=tuple(notes),
         is_inventory_incomplete=_is_incomplete(kubectl, inventory),
         candidates=search.candidates,
+        removed_refs=tuple(removed_refs),
     )
 
 
