@@ -37,6 +37,7 @@ def _merge_updates(first: Change, second: Change) -> Change:
         values=tuple(values[path] for path in sort_by_code_unit(values)),
         edits=_merge_edits(first.edits, second.edits),
         holders=tuple(dict.fromkeys((*first.holders, *second.holders))),
+        old_values=(*first.old_values, *second.old_values),
         sides=tuple((_index_sides(first) | _index_sides(second)).values()) or None,
     )
 

@@ -20,7 +20,8 @@ from sluiceway.adapters.kubernetes.edits import ShowsValue
 from sluiceway.adapters.kubernetes.ignore_differences.live_values import keep_ignored
 from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES, IgnoreRules
 from sluiceway.adapters.kubernetes.managed_fields import with_managed_fields
-from sluiceway.adapters.kubernetes.objects import STRING_MAPS, LiveObject, ObjectRef
+from sluiceway.adapters.kubernetes.objects import STRING_MAPS, LiveObject, ObjectRef, is_built_in
+from sluiceway.adapters.kubernetes.old_values import read_old_values
 from sluiceway.model.changes import Change
 from sluiceway.model.paths import Path
 from sluiceway.model.trees import MISSING, changed_paths, get_at_path
@@ -29,6 +30,13 @@ Op = Literal["create", "update", "delete", "forget", "same"]
 """``forget`` means that the chart no longer has the object, but helm leaves it in the cluster."""
 
 _ManifestsByKey = dict[ManifestKey, ChartManifest]
+
+_MAPS_OF_SCALARS = STRING_MAPS | {
+    *("options", "parameters", "selector", "volumeAttributes"),
+    *("capacity", "hard", "limits", "overhead", "podFixed", "requests"),
+    *("default", "defaultRequest", "max", "maxLimitRequestRatio", "min"),
+}
+"""The maps of strings and of quantities in the built-in kinds."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -164,22 +172,26 @@ def comparable_tree(manifest: ChartManifest | None) -> Any:
     return decode_secret(tree) if manifest.object.is_secret else tree
 
 
-def drop_nulls(node: Any, *, is_string_map: bool = False) -> Any:
-    """Remove the keys whose value is null, which the API server treats as absent.
+def drop_nulls(tree: Any) -> Any:
+    """Remove the keys of an object whose value is null, where the cluster takes that for absent.
 
-    Nulls stay in a map of strings, such as ``labels``. There a null can become an empty string or
-    remove a key, depending on the apply method and on the live object.
+    That holds for the fields of a built-in kind. In a map of strings or quantities a null becomes
+    ``""`` or ``"0"``, and a custom resource may store it as it is.
     """
+    if not isinstance(tree, dict) or is_built_in(LiveObject(tree).group):
+        return _drop_null_fields(tree)
+    return tree | _drop_null_fields({"metadata": tree.get("metadata")})
+
+
+def _drop_null_fields(node: Any, *, is_map: bool = False) -> Any:
     if isinstance(node, list):
-        return [drop_nulls(child) for child in node]
+        return [_drop_null_fields(child) for child in node]
     if not isinstance(node, dict):
         return node
-    if is_string_map:
-        return {key: drop_nulls(child) for key, child in node.items()}
     return {
-        key: drop_nulls(child, is_string_map=key in STRING_MAPS)
+        key: _drop_null_fields(child, is_map=key in _MAPS_OF_SCALARS)
         for key, child in node.items()
-        if child is not None
+        if child is not None or is_map
     }
 
 
@@ -225,7 +237,11 @@ def to_change(
     managed_fields = live_object.metadata.get("managedFields") if live_object else None
     before = with_managed_fields(LiveObject(comparable_tree(diff.before)), managed_fields)
     after = comparable_tree(diff.after)
-    return object_changes.update_change(before, after, diff.paths, shows, with_sides=with_sides)
+    change = object_changes.update_change(before, after, diff.paths, shows, with_sides=with_sides)
+    if diff.manifest.is_hook:
+        return change
+    # Where the live value is not the stored one, ``live/overwrites.py`` adds it.
+    return replace(change, old_values=read_old_values(before, change.changed_keys))
 
 
 def _shorten_paths(diff: ManifestDiff) -> ManifestDiff:

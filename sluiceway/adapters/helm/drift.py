@@ -23,7 +23,8 @@ from sluiceway.adapters.helm.diff_plugin.structured import parse_structured_diff
 from sluiceway.adapters.helm.diff_plugin.text import parse_text_diff
 from sluiceway.adapters.helm.diff_plugin.three_way import PluginDiffs, find_drift
 from sluiceway.adapters.helm.ignore_differences import set_up_post_renderer
-from sluiceway.adapters.helm.live.forecast import Forecast, forecast_deploy
+from sluiceway.adapters.helm.live.forecast import Forecast
+from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ChartManifest, index_plain_objects
 from sluiceway.adapters.helm.post_renderer import IgnoredFields
 from sluiceway.adapters.helm.preview.notes import deploy_notes
@@ -33,8 +34,11 @@ from sluiceway.adapters.helm.preview.seals import compute_seals
 from sluiceway.adapters.helm.preview.sides import complete_sides
 from sluiceway.adapters.kubernetes.edits import as_drift
 from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER
+from sluiceway.adapters.kubernetes.old_values import read_old_values
 from sluiceway.adapters.kubernetes.wording import describe_fields
 from sluiceway.model.changes import Change, sort_changes
+from sluiceway.model.effects import Effect
+from sluiceway.model.paths import ancestors, is_within
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import DriftFound, Failure
 from sluiceway.model.text import join_names
@@ -91,14 +95,51 @@ def _find_all_drift(client: HelmClient, preview: HelmPreview) -> DriftFound:
     result = _combine_with_forecast(client, readings, forecast, plugin_drift, code_changes)
     if not result.drift:
         return result
-    seals = compute_seals(client, readings, (*code_changes, *result.drift, *result.changes))
-    return replace(result, seals=seals)
+    changes = (*code_changes, *result.drift, *result.changes)
+    effects = preview.diff.effects if result.effects is None else result.effects
+    return replace(
+        result,
+        effects=tuple(_subtract_drift(effects, result.drift)),
+        seals=compute_seals(client, readings, forecast, changes),
+    )
+
+
+def _subtract_drift(effects: Iterable[Effect], drift: Sequence[Change]) -> Iterator[Effect]:
+    """Yield the effects, without what the row already has as drift."""
+    drift_keys = {change.address: set(change.changed_keys) for change in drift}
+    for effect in effects:
+        keys = drift_keys.get(effect.address)
+        if keys is None or effect.kind not in ("overwrite", "recreate"):
+            yield effect
+            continue
+        # The plugin lists the fields of a list item that the forecast has as a whole.
+        parents = {parent for key in keys for parent in ancestors(key)}
+        if paths := [
+            path for path in effect.paths if not (path in parents or is_within(path, keys))
+        ]:
+            yield replace(effect, paths=tuple(paths))
+
+
+def _with_old_values(
+    drift: Sequence[Change], repaired: Iterable[Change], live: ClusterState, forecast: Forecast
+) -> Iterator[Change]:
+    """Give the drift the live values that a repair replaces."""
+    live_objects = {obj.address: obj for obj in live.objects.values() if obj}
+    repaired_keys = {change.address: change.changed_keys for change in repaired}
+    # The forecast knows where a shifted list item is, and which keys the code changes too.
+    foreseen = {effect.address: effect.old_values for effect in forecast.effects if effect.paths}
+    for change in drift:
+        old_values = foreseen.get(change.address, ())
+        if live_object := live_objects.get(change.address):
+            keys = repaired_keys.get(change.address, ())
+            old_values += read_old_values(live_object, keys, reset_keys=set(keys))
+        yield replace(change, old_values=old_values)
 
 
 def _get_forecast(client: HelmClient, preview: HelmPreview, readings: ReleaseReadings) -> Forecast:
     """Reuse the preview's forecast, unless the live objects were read only after it."""
     if readings is not preview.readings:
-        return forecast_deploy(client, readings.diffs, readings.live, readings.apply_method)
+        return readings.forecast(client)
     if preview.forecast_failure:
         raise StepFailed(preview.forecast_failure)
     return preview.forecast
@@ -180,14 +221,16 @@ def _combine_with_forecast(
         _find_drift_at_shifted_indexes(forecast.reverted_drift, code_changes),
     )
 
-    owned_drift = with_owners(all_drift, forecast.live_differences)
+    repaired_drift = subtract_paths(all_drift, unrepairable_drift)
+    old_drift = _with_old_values(all_drift, repaired_drift, readings.live, forecast)
+    owned_drift = with_owners(old_drift, forecast.live_differences)
     result = DriftFound(
         drift=sort_changes([as_drift(change) for change in owned_drift]),
         notes=(*plugin_result.notes, *_unrepairable_notes(client, readings, unrepairable_drift)),
     )
     if code_changes or not all_drift:
         return result
-    if not subtract_paths(all_drift, unrepairable_drift):
+    if not repaired_drift:
         return replace(result, repairable=False)
     return _add_repair_effects(client, readings, forecast, result)
 
@@ -204,7 +247,7 @@ def _find_drift_at_shifted_indexes(
 def _add_repair_effects(
     client: HelmClient, readings: ReleaseReadings, forecast: Forecast, result: DriftFound
 ) -> DriftFound:
-    """Add the hooks and notes of a deploy to a row that has only drift. A repair is an upgrade."""
+    """Add the effects and notes of a deploy to a row that has only drift. A repair is an upgrade."""
     objects = join_names([change.address for change in result.drift])
     with failure_notes(
         "a repair would run the hooks, and is needed because these were changed outside the code: "
@@ -218,7 +261,8 @@ def _add_repair_effects(
         *hook_effects.notes,
         *deploy_notes(client, readings, forecast),
     )
-    return replace(result, changes=hook_effects.changes, notes=notes)
+    effects = (*forecast.effects, *hook_effects.effects)
+    return replace(result, changes=hook_effects.changes, effects=effects, notes=notes)
 
 
 def _unrepairable_notes(

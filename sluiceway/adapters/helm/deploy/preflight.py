@@ -11,7 +11,7 @@ from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm import old_recordings
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.live.forecast import Forecast, forecast_deploy
+from sluiceway.adapters.helm.live.forecast import Forecast
 from sluiceway.adapters.helm.live.lookup import ClusterState
 from sluiceway.adapters.helm.manifests import ChartManifest, drop_namespaces
 from sluiceway.adapters.helm.preview.plan import HelmPlan
@@ -20,6 +20,8 @@ from sluiceway.adapters.helm.release import History
 from sluiceway.adapters.helm.render.inputs import digest_inputs
 from sluiceway.adapters.helm.render.template import render_chart
 from sluiceway.model.changes import Change
+from sluiceway.model.effects import Effect
+from sluiceway.model.old_values import serialise_old_values
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -84,7 +86,7 @@ def check_cluster(client: HelmClient, plan: HelmPlan, current: ReleaseReadings) 
     planned = plan.readings
     _check_history(planned.history, current.history)
     hook_effects = planned.hooks.predict(client, current.live, plan.changes)
-    forecast = forecast_deploy(client, planned.diffs, current.live, planned.apply_method)
+    forecast = replace(planned, live=current.live).forecast(client)
 
     if recreated := _find_recreated_objects(planned, current.live):
         raise _moved_error(
@@ -102,7 +104,7 @@ def check_cluster(client: HelmClient, plan: HelmPlan, current: ReleaseReadings) 
         raise _moved_error(
             "the deploy would no longer do what the preview showed, because someone changed these "
             "objects",
-            [address for address, _, _ in other_effects],
+            [address for address, _ in other_effects],
         )
 
     return replace(
@@ -137,10 +139,19 @@ def _find_destroyed(changes: Iterable[Change]) -> set[str]:
     return {change.address for change in changes if change.op in ("replace", "delete")}
 
 
-def _list_effects(forecast: Forecast) -> set[tuple[str, str, tuple[str, ...]]]:
-    """Reduce a forecast to what must stay the same: each change's address, operation and keys."""
+def _list_effects(forecast: Forecast) -> set[tuple[str, object]]:
+    """Reduce a forecast to what must stay the same, by address."""
     changes = (*forecast.changes, *forecast.taken_over_fields, *forecast.conflicts)
-    return {(change.address, change.op, change.changed_keys) for change in changes}
+    entries: tuple[Change | Effect, ...] = (*forecast.changes, *forecast.effects)
+    return {
+        *((change.address, (change.op, change.changed_keys)) for change in changes),
+        *((effect.address, effect.identity) for effect in forecast.effects),
+        *(
+            (entry.address, old)
+            for entry in entries
+            for old in serialise_old_values(entry.old_values)
+        ),
+    }
 
 
 def _moved_error(what: str, addresses: Iterable[str]) -> StepFailed:

@@ -42,7 +42,7 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 
 @dataclass(frozen=True, slots=True)
 class DestroyPlan:
-    """What an uninstall would do now. All objects in it exist."""
+    """What an uninstall would do now. The objects in it exist, except ``expired``."""
 
     release: Release | None = None
     """The last revision, or None if nothing is left."""
@@ -55,6 +55,8 @@ class DestroyPlan:
     """The objects of the release that stay."""
     kept_claims: Sequence[LiveObject] = ()
     hooks: HookEffects = field(default_factory=HookEffects)
+    expired: Sequence[LiveObject] = ()
+    """The stored manifests of the Jobs with a time to live that are gone already."""
 
     def __enter__(self) -> Self:
         return self
@@ -86,12 +88,15 @@ def plan_destroy(client: HelmClient) -> DestroyPlan:
     if last.state == UNINSTALLED:
         deleted = [obj for _, obj in existing if obj.deletion_time]
         hooks = HookEffects()
+        expired = []
     else:
         check_stored_versions_are_served(client.target, deletable, (), live)
         for manifest, obj in existing:
             refusals.check_may_delete(client.target, manifest, obj)
         deleted = [obj for _, obj in existing]
         hooks = _predict_hooks(client, last, live)
+        missing = [manifest.object for manifest in deletable if live.lacks(manifest.ref)]
+        expired = [obj for obj in missing if obj.deletes_itself]
 
     deleted_uids = {obj.uid for obj in deleted}
     others = filter(None, (live.get(manifest.ref) for manifest in (*plain_objects, *forgotten)))
@@ -100,7 +105,7 @@ def plan_destroy(client: HelmClient) -> DestroyPlan:
         for obj in others
         if obj.uid not in deleted_uids and not belongs_to_other_release(obj, client.target)
     ]
-    plan = DestroyPlan(last, live, deleted, kept=kept, hooks=hooks)
+    plan = DestroyPlan(last, live, deleted, kept=kept, hooks=hooks, expired=expired)
     return _with_consequences(plan, list(_find_claims(client, plan, plain_objects)))
 
 

@@ -8,6 +8,7 @@ from functools import partial
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import succeeded
+from sluiceway.adapters.file_use import FileUse
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import HAS_SUBCHARTS
 from sluiceway.adapters.helm.destination import destination_notes
@@ -29,10 +30,12 @@ from sluiceway.adapters.kubernetes.collateral import (
     find_collateral,
 )
 from sluiceway.adapters.kubernetes.digests import SealInput, equivalent_seals, seal_objects
+from sluiceway.adapters.kubernetes.effects import list_object_effects
 from sluiceway.adapters.kubernetes.object_changes import delete_change
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.adapters.kubernetes.sides import created_sides
 from sluiceway.model.changes import Change, Diff, sort_changes
+from sluiceway.model.effects import Effect, sort_effects
 from sluiceway.model.facts import Facts
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.sealing import Seals
@@ -58,15 +61,17 @@ def preview_destroy(workplace: Workplace, *, keep: bool = False) -> Preview:
     key_uids = [plan.live.uid(key_ref(client.target)), plan.live.uid(FALLBACK_KEY)]
     workplace.conceal([workplace.seal_key, *key_uids])
     seal_inputs = list_seal_inputs(client.target, plan)
+    seals = seal_objects(key_uids[0] or key_uids[1], seal_inputs, workplace.seal_key)
     if workplace.wants_values:
         changes = _with_hook_sides(changes, plan.release)
     return Preview(
-        Diff(workplace.stack.id, changes),
+        Diff(workplace.stack.id, changes, effects=list_effects(plan)),
         notes=(*general_notes, *_describe_destroy(client, plan, plan.release)),
         plan=plan if keep else None,
-        seals=seal_objects(key_uids[0] or key_uids[1], seal_inputs, workplace.seal_key),
+        seals=replace(seals, uncovered=("the stored release",)),
+        files=workplace.cover_files(FileUse(code=f"revision {plan.release.revision}")),
         other_seals=partial(_list_equivalent_seals, key_uids, seal_inputs),
-        facts=_collect_facts(client, plan.release, destroyed) if workplace.wants_facts else None,
+        facts=_collect_facts(client, destroyed) if workplace.wants_facts else None,
         is_free_of_drift=True,
     )
 
@@ -82,10 +87,18 @@ def list_changes(target: HelmTarget, plan: DestroyPlan) -> tuple[Change, ...]:
     changes = [
         *forgets,
         *plan.hooks.changes,
-        *map(delete_change, plan.lost),
+        # A Job counts whether or not it is still there, so that its expiry moves no hash.
+        *map(delete_change, (*plan.lost, *plan.expired)),
         Change(release_address(target), RELEASE_TYPE, name, "delete"),
     ]
     return sort_changes(list({change.address: change for change in changes}.values()))
+
+
+def list_effects(plan: DestroyPlan) -> tuple[Effect, ...]:
+    effects = list(plan.hooks.effects)
+    for obj in plan.deleted:
+        effects += list_object_effects(obj.address, "delete", obj, None)
+    return sort_effects(effects)
 
 
 def list_seal_inputs(target: HelmTarget, plan: DestroyPlan) -> list[SealInput]:
@@ -103,7 +116,8 @@ def list_seal_inputs(target: HelmTarget, plan: DestroyPlan) -> list[SealInput]:
         ],
         is_secret=any(hook.object.is_secret for hook in hooks),
     )
-    return [release_seal, *(SealInput(obj.address, obj.uid) for obj in plan.lost)]
+    lasting = [obj for obj in plan.lost if not obj.deletes_itself]
+    return [release_seal, *(SealInput(obj.address, obj.uid) for obj in lasting)]
 
 
 def _list_equivalent_seals(
@@ -133,17 +147,9 @@ def _with_hook_sides(changes: Sequence[Change], release: Release) -> tuple[Chang
     )
 
 
-def _collect_facts(client: HelmClient, release: Release, destroyed: dict[str, LiveObject]) -> Facts:
-    hook_kinds = [
-        hook.object.kind
-        for hook in release.manifests
-        if hook.is_hook and hook.is_applied_on("delete") and release.state != UNINSTALLED
-    ]
-    return Facts(
-        is_first_deploy=False,
-        code_types=sorted_unique(hook_kinds),
-        collateral=find_collateral(HelmClusterReader(client), destroyed),
-    )
+def _collect_facts(client: HelmClient, destroyed: dict[str, LiveObject]) -> Facts:
+    collateral = find_collateral(HelmClusterReader(client), destroyed)
+    return Facts(is_first_deploy=False, collateral=collateral)
 
 
 def _describe_destroy(client: HelmClient, plan: DestroyPlan, release: Release) -> Iterator[str]:

@@ -15,7 +15,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.deploy.result import NOTHING_DEPLOYED
 from sluiceway.adapters.helm.deploy.time_limit import choose_step_timeout
 from sluiceway.adapters.helm.destroy.plan import DestroyPlan, plan_destroy
-from sluiceway.adapters.helm.destroy.row import list_changes, list_seal_inputs
+from sluiceway.adapters.helm.destroy.row import list_changes, list_effects, list_seal_inputs
 from sluiceway.adapters.helm.live.status import StatusRead
 from sluiceway.adapters.helm.release import UNINSTALLED, UNINSTALLING, read_history, release_address
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef
@@ -57,7 +57,8 @@ def destroy(workplace: Workplace, plan: DestroyPlan) -> Deployed:
 def _check_plan_is_current(client: HelmClient, plan: DestroyPlan) -> None:
     def summarise(version: DestroyPlan) -> object:
         state = version.release.state if version.release else None
-        return state, list_changes(client.target, version), list_seal_inputs(client.target, version)
+        row = list_changes(client.target, version), list_effects(version)
+        return state, row, list_seal_inputs(client.target, version)
 
     if summarise(plan_destroy(client)) != summarise(plan):
         reason = Reason(

@@ -121,9 +121,10 @@ def _find_object_drift(diffs: PluginDiffs, address: str, evidence: _Evidence) ->
     if stored and all(manifest.is_hook for manifest in stored):
         return None
 
-    # If the diff adds a stored object, someone deleted it. Any other has a new random name.
+    # If the diff adds a stored object, it was deleted or has expired. Any other has a random name.
     if three_way and three_way.change == "ADD":
-        return object_changes.delete_change(three_way.object) if stored else None
+        was_deleted = stored and not any(manifest.object.deletes_itself for manifest in stored)
+        return object_changes.delete_change(three_way.object) if was_deleted else None
 
     entry = sides or three_way
     if entry is None:

@@ -28,10 +28,13 @@ from sluiceway.adapters.helm.manifests import (
 from sluiceway.adapters.helm.release import Release
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import object_changes
+from sluiceway.adapters.kubernetes.effects import list_object_effects
 from sluiceway.adapters.kubernetes.helm_ownership import kubectl_commands
 from sluiceway.adapters.kubernetes.ignore_differences.rules import NO_IGNORE_RULES
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, as_list, as_mapping
 from sluiceway.model.changes import Change, sort_changes
+from sluiceway.model.effects import Effect
+from sluiceway.model.notes import REPEATS_EFFECT, Note
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 
@@ -44,6 +47,7 @@ class HookEffects:
     """All changes of a deploy including those of its hooks, and the notes on the hooks."""
 
     changes: tuple[Change, ...] = ()
+    effects: tuple[Effect, ...] = ()
     notes: tuple[str, ...] = ()
     skipped: tuple[str, ...] = ()
     """The addresses of the hooks that don't run, because an earlier deploy left their object."""
@@ -82,15 +86,26 @@ class Hooks:
 
         code_changes = {change.address: change for change in changes}
         all_changes = dict(code_changes)
+        effects: list[Effect] = []
         for run in runs:
             if change := run.to_change(code_changes.get(run.hook.address)):
                 all_changes[change.address] = change
+                effects += list_object_effects(change.address, change.op, run.deleted, None)
 
+        skipped = tuple(run.hook.address for run in runs if run.is_skipped)
         return HookEffects(
             changes=sort_changes(list(all_changes.values())),
+            effects=(*effects, *self._list_runs(skipped)),
             notes=tuple(_hook_notes(runs)),
-            skipped=tuple(run.hook.address for run in runs if run.is_skipped),
+            skipped=skipped,
         )
+
+    def _list_runs(self, skipped: Sequence[str]) -> Iterator[Effect]:
+        """Yield an effect for each run. A Job with a time to live may be gone by the deploy."""
+        for hook in self._active_hooks:
+            if hook.address not in skipped or hook.object.deletes_itself:
+                for event in hook.events & {f"pre-{self._event}", f"post-{self._event}"}:
+                    yield Effect("run", hook.address, hook.object.kind, event=event)
 
     @property
     def _event(self) -> Event:
@@ -171,6 +186,12 @@ class HookRun:
         if was_dropped or self.hook.is_deleted_by(BEFORE_HOOK_CREATION):
             return None
         return self.existing
+
+    @property
+    def deleted(self) -> LiveObject | None:
+        """The existing object, if helm deletes it before or after the hook runs."""
+        stays = self.leftover is not None and not self.hook.is_deleted_by(HOOK_SUCCEEDED)
+        return None if stays else self.existing
 
     @property
     def is_skipped(self) -> bool:
@@ -347,7 +368,7 @@ def _hook_notes(runs: Sequence[HookRun]) -> Iterator[str]:
             "upgrade hook"
         )
     if hooks := list_hooks(lambda run: run.runs_task):
-        yield f"also runs: {hooks}"
+        yield Note(f"also runs: {hooks}", REPEATS_EFFECT)
     if hooks := list_hooks(lambda run: run.may_have_expired):
         yield f"replaced unless its ttlSecondsAfterFinished has removed it: {hooks}"
     if hooks := list_hooks(lambda run: run.is_skipped):

@@ -10,6 +10,7 @@ import dataclasses
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import takewhile
 from typing import Any
 
 from sluiceway.adapters.helm.comparison import covers
@@ -28,7 +29,7 @@ from sluiceway.adapters.kubernetes.managed_fields import (
 from sluiceway.adapters.kubernetes.manifest_fields import ManifestField, manifest_fields
 from sluiceway.adapters.kubernetes.objects import LiveObject, as_mapping, is_built_in
 from sluiceway.model.paths import Path
-from sluiceway.model.trees import MISSING, get_at_path, is_same_tree, leaf_paths
+from sluiceway.model.trees import MISSING, changed_paths, get_at_path, is_same_tree, leaf_paths
 
 REPLICAS_PATH: Path = ("spec", "replicas")
 
@@ -76,7 +77,7 @@ class ObjectApply:
 
     @property
     def harmless_nulls(self) -> list[ManifestField]:
-        """The nulls in place of a map or list that an apply skips, but the diff plugin doesn't."""
+        """The nulls that an apply skips or has made a zero of. The diff plugin removes them."""
         nulls = [field for field in self._unequal_fields if field.manifest_value is None]
         return list(filter(self._has_no_effect, nulls))
 
@@ -84,21 +85,28 @@ class ObjectApply:
         if _is_undeclared_key(field) and not field.in_atomic_list:
             # A patch merges every map, even one that an apply would replace as a whole.
             return not self.is_server_side()
-        return field.manifest_value is None and field.has_owned_parts and self.is_server_side()
+        is_zero = field.live_value == "0" and _is_owned_only_by_helm(field)
+        is_skipped = field.manifest_value is None and (field.has_owned_parts or is_zero)
+        return is_skipped and self.is_server_side()
 
     # Drift
 
     @cached_property
     def drifted_fields(self) -> list[ManifestField]:
-        """The fields that someone else has changed or removed."""
+        """The edited fields, except those that a former deploy tool left."""
+        return [field for field in self.edited_fields if not self._is_from_former_deploy(field)]
+
+    @cached_property
+    def edited_fields(self) -> list[ManifestField]:
+        """The fields of the chart that someone else has set or removed."""
         # If only helm owns a field, the difference is just the API server's normalisation.
         if self.is_built_in and all(map(_is_owned_only_by_helm, self.differing_fields)):
             return []
 
-        intact_paths = {field.live_path for field in self._stored_fields if field.is_equivalent}
+        intact_paths = {field.live_path for field in self.stored_fields if field.is_equivalent}
         removed = {
             _identify_missing_field(field)
-            for field in self._stored_fields
+            for field in self.stored_fields
             if field.live_value is MISSING and not field.is_equivalent
         }
 
@@ -108,11 +116,7 @@ class ObjectApply:
                 differs_from_stored = _identify_missing_field(field) in removed
             else:
                 differs_from_stored = field.live_path not in intact_paths
-            if (
-                not differs_from_stored
-                or self._is_from_former_deploy(field)
-                or self._is_default(field)
-            ):
+            if not differs_from_stored or self._is_default(field):
                 continue
             if not _is_owned_only_by_helm(field) or self.may_be_from_failed_revision(field):
                 fields.append(field)
@@ -147,29 +151,11 @@ class ObjectApply:
             not field.is_equivalent
             and field.manifest_value not in (None, MISSING)
             and without_helm(field.owners)
-            for field in self._stored_fields
+            for field in self.stored_fields
         )
         if not was_edited or self.differing_fields:
             return False
-        return all(field.live_path in self.declared_paths for field in self._stored_fields)
-
-    @property
-    def overwrites_manual_change(self) -> bool:
-        """Whether the deploy reverts, replaces or removes a value that someone else has set."""
-        if self.reverted_fields or self.conflicting_fields or self.extra_writes or self.wiped_paths:
-            return True
-        # That leaves the edited fields that the chart changes or drops.
-        intact_paths = {field.live_path for field in self._rendered_fields if field.is_equivalent}
-        rendered_values = {field.live_path: field.manifest_value for field in self._rendered_fields}
-        lingering_paths = {field.live_path for field in self.lingering_fields}
-        return any(
-            not field.is_equivalent
-            and without_helm(field.owners)
-            and field.live_path not in intact_paths
-            and field.live_path not in lingering_paths
-            and (field.live_path, field.manifest_value) not in rendered_values.items()
-            for field in self._stored_fields
-        )
+        return all(field.live_path in self.declared_paths for field in self.stored_fields)
 
     def may_be_from_failed_revision(self, field: ManifestField) -> bool:
         """Check for a value that a failed revision may have set, and a patch would not correct."""
@@ -217,7 +203,7 @@ class ObjectApply:
         """The fields with the chart's value that others still own. Only a repair can change one."""
         fields = [
             field
-            for field in self._rendered_fields
+            for field in self.rendered_fields
             if field.is_equal and not all(map(is_deploy_command, without_helm(field.owners)))
         ]
         return fields if fields and self.is_server_side() else []
@@ -225,7 +211,7 @@ class ObjectApply:
     @property
     def previous_managers(self) -> list[ManagedFieldsEntry]:
         """The other managers that have deployed the object, or own a field that the chart sets."""
-        owners = {owner.manager for field in self._rendered_fields for owner in field.owners}
+        owners = {owner.manager for field in self.rendered_fields for owner in field.owners}
         return [
             entry
             for entry in self.other_entries
@@ -258,8 +244,9 @@ class ObjectApply:
     @cached_property
     def extra_removals(self) -> list[Path]:
         """The live paths that the deploy removes although the stored release doesn't have them."""
-        if self.before is None:
-            return [*self._find_abandoned_paths(), *self.wiped_paths]
+        abandoned = [] if self.before else list(self.find_abandoned_paths())
+        if abandoned and self.is_server_side():
+            return [*abandoned, *self.wiped_paths]
         return self.wiped_paths
 
     @cached_property
@@ -271,7 +258,7 @@ class ObjectApply:
         if not self.other_entries:
             return []
         stored_paths = _with_ancestors(
-            field.live_path for field in self._stored_fields if field.manifest_value is not None
+            field.live_path for field in self.stored_fields if field.manifest_value is not None
         )
         dropped_paths = self._find_paths_dropped_by_patch(stored_paths)
         if not dropped_paths:
@@ -289,15 +276,23 @@ class ObjectApply:
                     paths.append(path)
         return [] if paths and self.is_server_side() else paths
 
+    @cached_property
+    def patched_lists(self) -> set[Path]:
+        """The outermost lists that the chart changes. A custom kind's patch replaces them whole."""
+        paths = changed_paths(self.before.tree, self.after.tree) if self.before else ()
+        lists = ((path, tuple(takewhile(lambda key: isinstance(key, str), path))) for path in paths)
+        return {outermost for path, outermost in lists if outermost != path}
+
     def _find_paths_dropped_by_patch(self, stored_paths: set[Path]) -> set[Path]:
         nulls = {
             field.live_path
-            for field in self._rendered_fields
+            for field in self.rendered_fields
             if field.manifest_value is None and field.has_owned_parts
         }
+        dropped = stored_paths - self.declared_paths - _HELM_PATHS
         if not self.is_built_in:
-            nulls &= stored_paths
-        dropped = (stored_paths - self.declared_paths - _HELM_PATHS) | nulls
+            return dropped | (nulls & stored_paths) | self.patched_lists
+        dropped |= nulls
         if not self.live.is_secret:
             return dropped
 
@@ -308,10 +303,10 @@ class ObjectApply:
             drops_data = self.before is not None and "data" in self.before.tree
         return dropped | {_DATA_PATH} if drops_data else dropped - {_DATA_PATH}
 
-    def _find_abandoned_paths(self) -> Iterator[Path]:
+    def find_abandoned_paths(self) -> Iterator[Path]:
         """Yield the paths that only helm owns and the chart omits, which an apply removes.
 
-        They exist if the release takes over an object that an earlier release left behind.
+        They exist in an object that an earlier release or a failed revision left behind.
         """
         tree = self.live.tree
         other_ownerships = [Ownership.resolve(entry, self.live) for entry in self.other_entries]
@@ -332,7 +327,7 @@ class ObjectApply:
             )
             for undeclared in comparison.undeclared:
                 for path in leaf_paths(get_at_path(tree, undeclared), undeclared):
-                    if not stays(path) and self.is_server_side():
+                    if not stays(path):
                         yield path
 
     @cached_property
@@ -341,7 +336,7 @@ class ObjectApply:
         if not self.other_entries and not self.live.is_secret:
             return []
         fields = []
-        for field in self._stored_fields:
+        for field in self.stored_fields:
             if field.live_path in self.declared_paths or MISSING in (
                 field.live_value,
                 field.manifest_value,
@@ -362,7 +357,7 @@ class ObjectApply:
         replicas = get_at_path(self.after.tree, REPLICAS_PATH)
         if replicas is not MISSING:
             return replicas is None and not self.ignored.covers(REPLICAS_PATH)
-        stored_paths = {field.path for field in self._stored_fields}
+        stored_paths = {field.path for field in self.stored_fields}
         lingering_paths = {field.path for field in self.lingering_fields}
         return (
             REPLICAS_PATH in stored_paths - lingering_paths or REPLICAS_PATH in self.extra_removals
@@ -410,29 +405,29 @@ class ObjectApply:
     @cached_property
     def declared_paths(self) -> set[Path]:
         """Every path of the live object that the chart sets or passes through."""
-        paths = _with_ancestors(field.live_path for field in self._rendered_fields)
+        paths = _with_ancestors(field.live_path for field in self.rendered_fields)
         return paths | {(), ("metadata",)}
 
     @cached_property
-    def _rendered_fields(self) -> list[ManifestField]:
+    def rendered_fields(self) -> list[ManifestField]:
         return self._pair_with_live_values(self.after)
 
     @cached_property
     def _unequal_fields(self) -> list[ManifestField]:
-        return [field for field in self._rendered_fields if not field.is_equal]
+        return [field for field in self.rendered_fields if not field.is_equal]
 
     @cached_property
-    def _stored_fields(self) -> list[ManifestField]:
+    def stored_fields(self) -> list[ManifestField]:
         if self.before is None:
             return []
         if self.before.tree == self.after.tree:
-            return self._rendered_fields
+            return self.rendered_fields
         return self._pair_with_live_values(self.before)
 
     @cached_property
     def _overwritten_paths(self) -> set[Path]:
         """The paths at which the live object no longer has the stored release's value."""
-        return {field.live_path for field in self._stored_fields if not field.is_equivalent}
+        return {field.live_path for field in self.stored_fields if not field.is_equivalent}
 
     def _pair_with_live_values(self, manifest: ChartManifest) -> list[ManifestField]:
         tree, live = manifest.tree, self.live

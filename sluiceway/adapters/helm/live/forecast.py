@@ -5,7 +5,7 @@ That model knows nothing about admission webhooks.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.helm.client import HelmClient
@@ -14,11 +14,13 @@ from sluiceway.adapters.helm.errors import ERRORS
 from sluiceway.adapters.helm.live import ownership
 from sluiceway.adapters.helm.live.apply import REPLICAS_PATH, ObjectApply
 from sluiceway.adapters.helm.live.blocking_fields import find_blocking_fields
-from sluiceway.adapters.helm.live.claims import find_deleted_claims
+from sluiceway.adapters.helm.live.effects import list_effects
 from sluiceway.adapters.helm.live.field_changes import as_takeover, fields_to_change
 from sluiceway.adapters.helm.live.lookup import ClusterState
+from sluiceway.adapters.helm.live.overwrites import find_dropped_edits, read_live_values
 from sluiceway.adapters.helm.manifests import RANDOM_VALUE
 from sluiceway.adapters.helm.release import ApplyMethod
+from sluiceway.adapters.kubernetes.collateral import describe_lost_contents
 from sluiceway.adapters.kubernetes.edits import ShowsValue, show_nothing
 from sluiceway.adapters.kubernetes.helm_ownership import RESOURCE_POLICY
 from sluiceway.adapters.kubernetes.managed_fields import UnreadableFields
@@ -26,6 +28,8 @@ from sluiceway.adapters.kubernetes.manifest_fields import ManifestField
 from sluiceway.adapters.kubernetes.object_changes import create_change, format_paths
 from sluiceway.adapters.kubernetes.wording import conflict_names, describe_fields
 from sluiceway.model.changes import Change
+from sluiceway.model.effects import Effect
+from sluiceway.model.notes import REPEATS_EFFECT, Note
 from sluiceway.model.reasons import Reason
 from sluiceway.model.text import join_names
 from sluiceway.model.trees import MISSING
@@ -37,16 +41,20 @@ class Forecast:
 
     changes: tuple[Change, ...] = ()
     """Changes for the row. They extend or replace those of the code."""
+    effects: tuple[Effect, ...] = ()
+    """All else that an upgrade does to plain objects, including what only a repair does."""
     object_notes: tuple[str, ...] = ()
     field_notes: tuple[str, ...] = ()
     missing_objects: tuple[Change, ...] = ()
-    """A create for each object of the release that the cluster lacks."""
+    """A create for each object of the release that the cluster lacks, unless it has expired."""
     taken_over_fields: tuple[Change, ...] = ()
     """The fields that the deploy takes from other managers without a repair."""
     conflicts: tuple[Change, ...] = ()
     """The other fields of the chart that another manager owns. Only a repair takes them."""
     reverted_drift: tuple[Change, ...] = ()
     """The drift that any deploy reverts."""
+    dropped_edits: tuple[Change, ...] = ()
+    """The fields that someone has changed, and that the chart drops."""
     drift_missed_by_plugin: tuple[Change, ...] = ()
     """The drift in custom resources, and in lists that have two items with the same key."""
     blocking_fields: tuple[Change, ...] = ()
@@ -62,7 +70,8 @@ class Forecast:
         yield from self.field_notes
         if self.missing_objects:
             addresses = [change.address for change in self.missing_objects]
-            yield f"missing from the cluster, and created by this deploy: {join_names(addresses)}"
+            text = f"missing from the cluster, and created by this deploy: {join_names(addresses)}"
+            yield Note(text, REPEATS_EFFECT)
         if self.reverted_drift:
             yield (
                 "this deploy also overwrites what was changed outside the code: "
@@ -90,7 +99,12 @@ class Forecast:
 
 
 def forecast_deploy(
-    client: HelmClient, diffs: Sequence[ManifestDiff], live: ClusterState, method: ApplyMethod
+    client: HelmClient,
+    diffs: Sequence[ManifestDiff],
+    live: ClusterState,
+    method: ApplyMethod,
+    *,
+    follows_failure: bool = False,
 ) -> Forecast:
     """Predict the deploy of all objects except hooks. Raise ``StepFailed`` if it must not run."""
     plain_diffs = [diff for diff in diffs if not diff.manifest.is_hook]
@@ -99,7 +113,9 @@ def forecast_deploy(
 
     applies = pair_with_live_objects(client, diffs, live, method)
     try:
-        forecast = _build_forecast(plain_diffs, applies, live, client.workplace.shows)
+        forecast = _build_forecast(
+            plain_diffs, applies, live, client.workplace.shows, follows_failure=follows_failure
+        )
     except UnreadableFields:
         raise UnreadableOutput("a live object", "managed fields") from None
     method.raise_if_failed()
@@ -151,6 +167,8 @@ def _build_forecast(
     applies: Sequence[ObjectApply],
     live: ClusterState,
     shows: ShowsValue,
+    *,
+    follows_failure: bool,
 ) -> Forecast:
     # The live object's keep policy can turn a delete into a forget, or the other way round.
     final_diffs = [ownership.apply_live_keep_policy(diff, live) for diff in diffs]
@@ -164,17 +182,23 @@ def _build_forecast(
     missing = [
         create_change(diff.after.object)
         for diff in diffs
-        if diff.before and diff.after and live.lacks(diff.after.ref)
+        if diff.before
+        and diff.after
+        and live.lacks(diff.after.ref)
+        and not diff.before.object.deletes_itself
     ]
     existing = [apply for apply in applies if apply.before]
+    effects = tuple(list_effects(final_diffs, applies, live, follows_failure=follows_failure))
     return Forecast(
         changes=tuple(changes),
-        object_notes=tuple(_object_notes(final_diffs, live)),
+        effects=effects,
+        object_notes=tuple(_object_notes(final_diffs, live, effects)),
         field_notes=tuple(note for apply in applies for note in _field_notes(apply)),
         missing_objects=tuple(missing),
         taken_over_fields=_collect_changes(applies, lambda apply: apply.taken_over_fields),
         conflicts=_collect_changes(existing, lambda apply: apply.conflicting_fields, shows),
         reverted_drift=_collect_changes(existing, lambda apply: apply.reverted_fields, shows),
+        dropped_edits=_collect_changes(existing, find_dropped_edits, shows),
         drift_missed_by_plugin=_collect_changes(
             existing, lambda apply: apply.fields_missed_by_plugin, shows
         ),
@@ -196,6 +220,8 @@ def _find_extra_change(apply: ObjectApply, shows: ShowsValue) -> Change | None:
     if not is_takeover and not apply.extra_writes and not extra_values:
         return None
     change = fields_to_change(apply, apply.extra_writes, extra_values, shows)
+    live_paths = [*(field.live_path for field in apply.extra_writes), *extra_values]
+    change = replace(change, old_values=read_live_values(apply, live_paths))
     return as_takeover(apply, change) if is_takeover else change
 
 
@@ -213,7 +239,9 @@ def _collect_changes(
     return tuple(changes)
 
 
-def _object_notes(diffs: Sequence[ManifestDiff], live: ClusterState) -> Iterator[str]:
+def _object_notes(
+    diffs: Sequence[ManifestDiff], live: ClusterState, effects: Sequence[Effect]
+) -> Iterator[str]:
     for diff in diffs:
         if diff.op != "forget":
             continue
@@ -226,11 +254,10 @@ def _object_notes(diffs: Sequence[ManifestDiff], live: ClusterState) -> Iterator
             )
 
     for namespace in ownership.find_deleted_namespaces(diffs):
-        yield f"{namespace.address} is deleted with everything that is in that namespace"
+        yield from describe_lost_contents(namespace)
 
-    before = [diff.before for diff in diffs if diff.before and diff.op != "forget"]
-    after = [diff.after for diff in diffs if diff.after]
-    if claims := [ref.address for ref in find_deleted_claims(before, after) if not live.lacks(ref)]:
+    missing = {ref.address for ref in live.objects if live.lacks(ref)}
+    if claims := [claim for effect in effects for claim in effect.objects if claim not in missing]:
         yield (
             "DATA IS LOST: the persistentVolumeClaimRetentionPolicy of a StatefulSet deletes "
             f"{', '.join(claims)}"

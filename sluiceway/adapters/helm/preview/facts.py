@@ -1,11 +1,11 @@
-"""Reports what a deploy does beyond its row, for the rules ``protect`` and ``autoDeploy``."""
+"""Reports what only the rules ``protect`` and ``autoDeploy`` need, such as listed collateral."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.client import HelmClient
-from sluiceway.adapters.helm.live.apply import ObjectApply
+from sluiceway.adapters.helm.live.effects import predict_scaling
 from sluiceway.adapters.helm.live.forecast import Forecast, pair_with_live_objects
 from sluiceway.adapters.helm.live.listings import HelmClusterReader
 from sluiceway.adapters.helm.manifests import ChartManifest
@@ -16,8 +16,6 @@ from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.changes import Change
 from sluiceway.model.facts import Facts
 from sluiceway.model.order import sorted_unique
-
-_SCALING_FIELDS = ("replicas", "ordinals", "persistentVolumeClaimRetentionPolicy")
 
 
 def collect_facts(
@@ -35,51 +33,26 @@ def collect_facts(
             changes = readings.hooks.predict(client, readings.live, ()).changes
 
     applies = pair_with_live_objects(client, readings.diffs, readings.live, readings.apply_method)
-    overwritten = sorted_unique(_find_overwritten(readings, applies))
     scaled = {
-        apply.after.address: (apply.live, _predict_scaling(apply))
+        apply.after.address: (apply.live, predict_scaling(apply))
         for apply in applies
         if is_stateful_set(apply.live)
     }
     readings.apply_method.raise_if_failed()
 
+    # Nobody can tell whether an object that can't be read was changed by hand.
+    unreadable = [
+        diff.address
+        for diff in readings.diffs
+        if diff.before and diff.after and diff.after.ref in readings.live.denied
+    ]
     return Facts(
         is_first_deploy,
-        code_types=sorted_unique(_find_code_types(readings, changes)),
-        overwritten=overwritten,
+        overwritten=sorted_unique(unreadable),
         collateral=find_collateral(
             HelmClusterReader(client), _find_destroyed(readings, changes), scaled
         ),
     )
-
-
-def _find_code_types(readings: ReleaseReadings, changes: Sequence[Change]) -> Iterator[str]:
-    """Yield the kind of each hook that is applied, and of each Job or Pod that may start."""
-    changed = {change.address for change in changes}
-    for manifest in readings.rendered:
-        if manifest.is_hook:
-            runs = manifest.is_applied_on(readings.event)
-        else:
-            # Any upgrade creates a missing Job again, even if the chart doesn't change it.
-            may_start = manifest.address in changed or readings.live.get(manifest.ref) is None
-            runs = manifest.is_task and may_start
-        if runs:
-            yield manifest.object.kind
-
-
-def _find_overwritten(readings: ReleaseReadings, applies: Sequence[ObjectApply]) -> Iterator[str]:
-    for apply in applies:
-        if apply.before and apply.overwrites_manual_change:
-            yield apply.after.address
-
-    for diff in readings.diffs:
-        if diff.before is None or diff.after is None or diff.after.is_hook:
-            continue
-        ref = diff.after.ref
-        was_deleted = readings.live.lacks(ref) and not diff.before.object.deletes_itself
-        # Nobody can tell what an object that can't be read looks like.
-        if was_deleted or ref in readings.live.denied:
-            yield diff.address
 
 
 def _find_destroyed(readings: ReleaseReadings, changes: Sequence[Change]) -> dict[str, LiveObject]:
@@ -91,18 +64,3 @@ def _find_destroyed(readings: ReleaseReadings, changes: Sequence[Change]) -> dic
         for manifest in (*readings.rendered, *manifests)
         if manifest.address in addresses and not readings.live.lacks(manifest.ref)
     }
-
-
-def _predict_scaling(apply: ObjectApply) -> LiveObject:
-    """Return a StatefulSet after the deploy, in the fields that decide which claims it keeps."""
-    spec = dict(apply.live.spec)
-    rendered_spec = apply.after.object.spec
-    stored_spec = apply.before.object.spec if apply.before else {}
-    for key in _SCALING_FIELDS:
-        if apply.ignored.covers(("spec", key)):
-            continue
-        if key in rendered_spec:
-            spec[key] = rendered_spec[key]
-        elif key in stored_spec and (key != "replicas" or apply.resets_replicas):
-            spec.pop(key, None)
-    return LiveObject({**apply.live.tree, "spec": spec})

@@ -1,10 +1,11 @@
-"""Keeps stacks from deleting each other's objects.
+"""Keeps stacks from deleting or overwriting each other's objects.
 
 When an object moves from a chart to another stack, the chart's release would still delete it. So
 a row with deletes is checked against the other stacks, and they can list this chart's objects.
 """
 
 from contextlib import suppress
+from dataclasses import replace
 
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
@@ -13,8 +14,11 @@ from sluiceway.adapters.helm import versions
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.commands import RenderMode
 from sluiceway.adapters.helm.crds.unserved import read_capabilities
+from sluiceway.adapters.helm.live.lookup import FALLBACK_KEY, key_ref, read_live_objects
 from sluiceway.adapters.helm.live.ownership import find_deleted_objects, keep_or_delete_advice
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
+from sluiceway.adapters.kubernetes.digests import build_footprint, cluster_digest
+from sluiceway.adapters.kubernetes.kubeconfig import HELM_SERVER_VARIABLE, helm_context
 from sluiceway.adapters.kubernetes.neighbours import (
     HELM,
     KUBECTL,
@@ -22,9 +26,11 @@ from sluiceway.adapters.kubernetes.neighbours import (
     render_neighbours,
     stack_release,
     stacks_in_cluster,
+    stacks_on_server,
 )
 from sluiceway.adapters.kubernetes.objects import LiveObject
 from sluiceway.model.reasons import Reason
+from sluiceway.model.rows import Footprint
 from sluiceway.model.text import join_names
 
 
@@ -66,6 +72,35 @@ def _moved_objects_reason(objects: list[LiveObject], stack_id: str) -> Reason:
         keep_or_delete_advice(objects),
         names={"objects": ", ".join(addresses), "stack": stack_id},
     )
+
+
+def compute_footprint(client: HelmClient, readings: ReleaseReadings) -> Footprint:
+    """Return the release's objects, and the cluster by its settings and by its uid."""
+    workplace, live = client.workplace, readings.live
+    if not live.objects and _has_twin_in_other_context(workplace):
+        # A stack that is in sync has read no live object so far.
+        with suppress(StepFailed):
+            live = read_live_objects(client, [key_ref(client.target)])
+
+    context = helm_context(workplace.stack, workplace.environment)
+    cluster = cluster_digest(workplace, context, workplace.environment.get(HELM_SERVER_VARIABLE))
+    addresses = [
+        manifest.address
+        for manifest in readings.rendered
+        if not manifest.is_test_hook and not manifest.has_random_name
+    ]
+    key_uid = live.uid(key_ref(client.target)) or live.uid(FALLBACK_KEY)
+    return build_footprint(cluster, key_uid, addresses)
+
+
+def _has_twin_in_other_context(workplace: Workplace) -> bool:
+    """Check for a stack with the same release, whose other context leads to this server too."""
+    release = stack_release(workplace.stack)
+    candidates = tuple(stack for stack in workplace.neighbours if stack_release(stack) == release)
+    if not candidates:
+        return False
+    workplace = replace(workplace, neighbours=candidates)
+    return len(stacks_on_server(workplace, HELM)) > len(stacks_in_cluster(workplace, HELM))
 
 
 def list_objects(workplace: Workplace) -> tuple[str, ...]:

@@ -15,6 +15,7 @@ from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
 from sluiceway.adapters.helm.crds.directory import ChartCrds
 from sluiceway.adapters.helm.hooks.effects import Hooks
 from sluiceway.adapters.helm.live.claims import find_deleted_claims
+from sluiceway.adapters.helm.live.forecast import Forecast, forecast_deploy
 from sluiceway.adapters.helm.live.lookup import (
     FALLBACK_KEY,
     ClusterState,
@@ -118,6 +119,12 @@ class ReleaseReadings:
             if diff.op in ("create", "update") and not diff.manifest.is_applied_on(self.event)
         ]
 
+    def forecast(self, client: HelmClient) -> Forecast:
+        follows_failure = not self.starts_from_last_revision
+        return forecast_deploy(
+            client, self.diffs, self.live, self.apply_method, follows_failure=follows_failure
+        )
+
     def custom_kinds(self, client: HelmClient) -> CustomKinds:
         return CustomKinds(
             client=client,
@@ -130,12 +137,14 @@ class ReleaseReadings:
         )
 
     def find_deleted_objects(self, changes: Iterable[Change]) -> dict[str, ObjectRef]:
-        """Return the plain objects of the release that ``changes`` delete, by address."""
+        """Return the plain objects that ``changes`` delete, except Jobs that may expire first."""
         deleted = {change.address for change in changes if change.op == "delete"}
         return {
             diff.address: diff.manifest.ref
             for diff in self.diffs
-            if diff.after is None and diff.address in deleted and not diff.manifest.is_hook
+            if diff.after is None
+            and diff.address in deleted
+            and not (diff.manifest.is_hook or diff.manifest.object.deletes_itself)
         }
 
 

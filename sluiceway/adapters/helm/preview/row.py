@@ -12,26 +12,36 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.comparison import to_changes
 from sluiceway.adapters.helm.crds.custom_objects import CustomKinds
 from sluiceway.adapters.helm.destination import destination_notes
-from sluiceway.adapters.helm.live.forecast import Forecast, forecast_deploy
+from sluiceway.adapters.helm.live.forecast import Forecast
+from sluiceway.adapters.helm.live.lookup import namespace_ref
 from sluiceway.adapters.helm.manifests import ChartManifest
 from sluiceway.adapters.helm.preview.dependents import check_dependents
 from sluiceway.adapters.helm.preview.facts import collect_facts
 from sluiceway.adapters.helm.preview.notes import deploy_notes, row_notes
-from sluiceway.adapters.helm.preview.other_stacks import check_deletes
+from sluiceway.adapters.helm.preview.other_stacks import check_deletes, compute_footprint
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings, read_stack, with_live_objects
 from sluiceway.adapters.helm.preview.refusals import check_stored_versions_are_served
 from sluiceway.adapters.helm.preview.release_size import check_release_size
-from sluiceway.adapters.helm.preview.seals import compute_equivalent_seals, compute_seals
+from sluiceway.adapters.helm.preview.seals import (
+    compute_equivalent_seals,
+    compute_seals,
+    cover_files,
+)
 from sluiceway.adapters.helm.preview.sides import complete_sides, list_inputs
-from sluiceway.adapters.helm.release import DEPLOYED, RELEASE_TYPE, UNINSTALLED, release_address
+from sluiceway.adapters.helm.release import (
+    DEPLOYED,
+    RELEASE_TYPE,
+    UNINSTALLED,
+    Release,
+    release_address,
+)
 from sluiceway.adapters.helm.target import HelmTarget
 from sluiceway.adapters.kubernetes import object_changes
-from sluiceway.adapters.kubernetes.digests import cluster_digest
-from sluiceway.adapters.kubernetes.kubeconfig import HELM_SERVER_VARIABLE, helm_context
 from sluiceway.model.changes import Change, Diff, Edit
+from sluiceway.model.effects import Effect
+from sluiceway.model.old_values import OldValue
 from sluiceway.model.reasons import Reason
-from sluiceway.model.rows import Footprint
 from sluiceway.model.sealing import Seals
 
 
@@ -59,16 +69,17 @@ def preview_stack(workplace: Workplace, *, keep: bool = False) -> HelmPreview:
 
     forecast_failure = None
     try:
-        forecast = forecast_deploy(client, readings.diffs, readings.live, readings.apply_method)
+        forecast = readings.forecast(client)
     except StepFailed as error:
         if changes:
             raise
         forecast, forecast_failure = Forecast(), error.reason
 
+    effects: tuple[Effect, ...] = ()
     change_notes: list[str] = []
     if changes:
         _check_deploy_can_succeed(client, readings, custom_kinds)
-        changes, change_notes = _add_cluster_effects(client, readings, forecast, changes)
+        changes, effects, change_notes = _add_cluster_effects(client, readings, forecast, changes)
         changes = custom_kinds.mark_unchecked(changes)
 
     facts = None
@@ -85,15 +96,16 @@ def preview_stack(workplace: Workplace, *, keep: bool = False) -> HelmPreview:
         *custom_kinds.notes(),
     )
     return HelmPreview(
-        Diff(workplace.stack.id, complete_sides(client, readings, changes)),
+        Diff(workplace.stack.id, complete_sides(client, readings, changes), effects=effects),
         notes=notes,
         fingerprint=hashlib.sha256(readings.render_outcome.stdout).hexdigest(),
         plan=HelmPlan(readings, changes, forecast, custom_kinds.crds_to_create) if keep else None,
         shape=tuple(map(_describe_manifest, readings.rendered)),
-        seals=compute_seals(client, readings, changes) if changes else Seals({}),
-        other_seals=partial(compute_equivalent_seals, readings) if keep else None,
+        seals=compute_seals(client, readings, forecast, changes) if changes else Seals({}),
+        other_seals=partial(compute_equivalent_seals, readings, forecast) if keep else None,
+        files=cover_files(client) if changes or workplace.checks_drift else None,
         hindrance=forecast.blocker if changes else None,
-        footprint=_compute_footprint(workplace, readings.rendered),
+        footprint=compute_footprint(client, readings),
         running=readings.jobs.running,
         facts=facts,
         inputs=list_inputs(client, readings),
@@ -113,14 +125,17 @@ def _find_code_changes(
 
     # A failed release needs a deploy even if its manifests are up to date.
     if readings.last and readings.last.state not in (DEPLOYED, UNINSTALLED):
-        changes.append(_release_status_change(client.target))
+        changes.append(_release_status_change(client.target, readings.last))
     return tuple(changes)
 
 
-def _release_status_change(target: HelmTarget) -> Change:
+def _release_status_change(target: HelmTarget, last: Release) -> Change:
     name = f"{target.namespace}/{target.release}"
     edit = Edit("change", "status", ("status",))
-    return Change(release_address(target), RELEASE_TYPE, name, "update", edit.keys, edits=(edit,))
+    # Another failed revision may have left other values in the cluster.
+    old_status = OldValue("status", f"{last.state} since revision {last.revision}")
+    change = Change(release_address(target), RELEASE_TYPE, name, "update", edit.keys)
+    return replace(change, edits=(edit,), old_values=(old_status,))
 
 
 def _check_deploy_can_succeed(
@@ -139,14 +154,14 @@ def _add_cluster_effects(
     readings: ReleaseReadings,
     forecast: Forecast,
     code_changes: Sequence[Change],
-) -> tuple[tuple[Change, ...], list[str]]:
-    """Return all that a deploy changes, given the live objects and the hooks, with notes on it."""
+) -> tuple[tuple[Change, ...], tuple[Effect, ...], list[str]]:
+    """Return all that a deploy does, given the live objects and the hooks, with notes on it."""
     changes: Iterable[Change] = _merge_with_forecast(code_changes, readings, forecast)
     hook_effects = readings.hooks.predict(client, readings.live, changes)
     other_stack_notes = check_deletes(client, readings)
 
     changes = _mark_stored_hooks(hook_effects.changes, readings)
-    changes = with_live_values(changes, forecast.live_differences)
+    changes = with_live_values(changes, (*forecast.dropped_edits, *forecast.live_differences))
     changes = with_owners(changes, forecast.live_differences)
 
     random_value_notes = readings.random_values.notes(
@@ -159,7 +174,13 @@ def _add_cluster_effects(
         *other_stack_notes,
         *deploy_notes(client, readings, forecast),
     ]
-    return tuple(changes), notes
+    effects = [*forecast.effects, *hook_effects.effects]
+    if readings.last is None and client.target.create_namespace:
+        # An earlier stack may create it before this deploy, which must not move the hash.
+        effects.append(
+            Effect("create-if-missing", namespace_ref(client.target).address, "Namespace")
+        )
+    return tuple(changes), tuple(effects), notes
 
 
 def _merge_with_forecast(
@@ -187,17 +208,6 @@ def _mark_stored_hooks(changes: Iterable[Change], readings: ReleaseReadings) -> 
             yield replace(change, only_stored=True)
         else:
             yield change
-
-
-def _compute_footprint(workplace: Workplace, rendered: Sequence[ChartManifest]) -> Footprint:
-    context = helm_context(workplace.stack, workplace.environment)
-    server = workplace.environment.get(HELM_SERVER_VARIABLE)
-    addresses = tuple(
-        manifest.address
-        for manifest in rendered
-        if not manifest.is_test_hook and not manifest.has_random_name
-    )
-    return Footprint(cluster_digest(workplace, context, server), addresses)
 
 
 def _describe_manifest(manifest: ChartManifest) -> str:

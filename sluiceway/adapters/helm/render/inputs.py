@@ -3,13 +3,18 @@
 import hashlib
 import re
 import zlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from io import BytesIO
 from pathlib import Path, PurePosixPath
 from posixpath import normpath
 from typing import NamedTuple
 
-from sluiceway.adapters.helm.chart.charts import CHART_FILE, REQUIREMENTS_FILE, read_dependencies
+from sluiceway.adapters.helm.chart.charts import (
+    CHART_FILE,
+    LOCK_FILE,
+    REQUIREMENTS_FILE,
+    read_dependencies,
+)
 from sluiceway.adapters.helm.chart.values import VALUES_FILE, parse_documents
 from sluiceway.adapters.helm.chart.yaml_files import MAX_FILE_BYTES, UnreadableFile
 from sluiceway.adapters.helm.client import HelmClient
@@ -20,6 +25,8 @@ _PACKAGE_SUFFIX = ".tgz"
 _GZIP_FORMAT = 16 + zlib.MAX_WBITS
 
 _RENDERED_ENTRIES = (CHART_FILE, REQUIREMENTS_FILE, VALUES_FILE, "templates", "charts")
+_PARSED_FILES = (CHART_FILE, REQUIREMENTS_FILE, VALUES_FILE)
+_CODE_ENTRIES = (*_RENDERED_ENTRIES, "crds")
 _IRRELEVANT_ENTRIES = frozenset({".git", "README.md", "NOTES.txt"})
 
 _TEMPLATE_ACTION = re.compile(
@@ -95,6 +102,39 @@ def digest_inputs(client: HelmClient) -> str:
     return hashlib.sha256(canonical_json(parts)).hexdigest()
 
 
+def digest_code(client: HelmClient) -> str:
+    """Return a digest of the local charts' code, which everyone who reads the repo has.
+
+    Packages are left out, because one checkout may have built them and another not.
+    """
+    digests = [
+        [str(path), _digest_file(content, is_values=path.name in _PARSED_FILES)]
+        for chart in client.charts
+        for name in _CODE_ENTRIES
+        for path, content in _read_recursively(PurePosixPath(chart, name), client.workplace.root)
+        if _PACKAGE_SUFFIX not in {part.suffix for part in (path, *path.parents)}
+    ]
+    return hashlib.sha256(canonical_json(sorted(digests))).hexdigest()
+
+
+def list_sources(client: HelmClient) -> list[Path]:
+    """Return the other inputs: values files, and what a chart may have besides its code."""
+    workplace = client.workplace
+    sources = [workplace.directory / name for name in client.target.values_files]
+    for chart in client.charts:
+        directory = workplace.root / chart
+        sources += (directory / LOCK_FILE, *directory.glob(f"charts/**/*{_PACKAGE_SUFFIX}"))
+        if _uses_files(_read_recursively(PurePosixPath(chart, "templates"), workplace.root)):
+            skipped = {*_CODE_ENTRIES, *_IRRELEVANT_ENTRIES}
+            sources += (entry for entry in directory.iterdir() if entry.name not in skipped)
+    own_values = {workplace.root / chart / VALUES_FILE for chart in client.charts}
+    return [source for source in sources if source not in own_values]
+
+
+def _uses_files(files: Iterable[_InputFile]) -> bool:
+    return any(file.content and b".Files" in file.content for file in files)
+
+
 def _digest_file(content: bytes | None, *, is_values: bool) -> str:
     """Digest a file. In a values file that can be parsed, comments and formatting don't count."""
     data = (content or b"").replace(b"\r\n", b"\n")
@@ -151,7 +191,7 @@ def _read_chart_files(client: HelmClient) -> Iterator[_InputFile]:
         for name in _RENDERED_ENTRIES:
             files += _read_recursively(PurePosixPath(chart, name), root)
 
-        if any(file.content and b".Files" in file.content for file in files):
+        if _uses_files(files):
             yield from _read_recursively(PurePosixPath(chart), root)
         else:
             yield from files
