@@ -22,7 +22,7 @@ class TerragruntUnit(RootModule):
         self.hook_condition = self.stage.chance.choice(list(_CONDITIONS))
         self.traits.append(self.hook_condition)
         self.has_shared_command = self.has_trait("read_terragrunt_config", 0.3)
-        return Script(self, "migrate")
+        return Script(self, f"{self.hook_block}.migrate")
 
     def files(self, code: Code) -> dict[str, str]:
         data_keys = [key for key in self.data_keys if key in code]
