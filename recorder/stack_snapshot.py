@@ -117,6 +117,9 @@ def _build_result_data(result: StackResult, row: Row | None) -> dict[str, Any]:
         change.pop("computedKeys", None)
         change.pop("deferredKeys", None)
 
+    if not data.get("effects"):
+        data.pop("effects", None)
+
     for entry in (*data.get("problems", ()), *data.get("effects", ())):
         del entry["text"]
     for key, reason in _get_reasons(result).items():

@@ -11,6 +11,7 @@ from typing import get_args
 import pytest
 
 from sluiceway.model.changes import Change, Edit, EditOp, Holder, ShownValue
+from sluiceway.model.effects import Effect, EffectKind
 from sluiceway.model.reasons import Detail, Kind, Reason
 from sluiceway.model.rows import Row
 
@@ -201,6 +202,13 @@ def changes(rng, *, drift=False):
     )
 
 
+def effects(rng):
+    kind = rng.choice(get_args(EffectKind))
+    paths = tuples_of(names, 2)(rng) if kind == "overwrite" else ()
+    objects = tuples_of(names, 2)(rng) if kind == "delete-claims" else ()
+    return Effect(kind, names(rng), names(rng), names(rng), names(rng), paths, objects)
+
+
 def rows(rng):
     """Draw a row that a run could produce."""
     outcome = rng.choice([None, None, None, "deployed", "in-sync", "moved", "refused", "failed"])
@@ -221,6 +229,7 @@ def rows(rng):
         "pending" if code_changes else "drift" if drift else "in-sync",
         hash=None if drift_reason else hashes(rng),
         changes=code_changes,
+        effects=tuples_of(effects, 2)(rng) if code_changes else (),
         drift=drift if checks_drift else None,
         drift_checked=drift_reason is None if checks_drift else None,
         drift_reason=drift_reason,

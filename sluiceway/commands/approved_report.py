@@ -23,6 +23,8 @@ class ApprovedReport:
 
     hashes: dict[str, str] = field(default_factory=dict)
     """The hash of each row that has something to deploy, by stack id."""
+    rows: dict[str, object] = field(default_factory=dict)
+    """Those rows, not yet validated. They only serve to explain a move."""
     repaired_ids: set[str] = field(default_factory=set)
     ids_without_hash: list[str] = field(default_factory=list)
     """The stacks that failed, wait or are blocked."""
@@ -96,6 +98,7 @@ def _collect_approvals(rows: list[Any], project: Project) -> ApprovedReport:
                 "previewed"
             )
         report.hashes[stack_id] = row["hash"]
+        report.rows[stack_id] = row
         if row.get("drift") or row.get("refreshed"):
             report.repaired_ids.add(stack_id)
     return report

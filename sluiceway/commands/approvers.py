@@ -4,12 +4,13 @@ import os
 import select
 import sys
 import termios
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from sluiceway.commands.arguments import Format
 from sluiceway.commands.context import CommandContext
 from sluiceway.commands.output import Output
+from sluiceway.model.row_difference import RowDifference
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import make_visible
@@ -26,6 +27,8 @@ from sluiceway.runs.deploy import (
 
 _POLL_SECONDS = 0.1
 _MAX_ANSWER_BYTES = 1024
+_BOOKKEEPING = ("take-over", "account")
+"""The effects with which the upkeep of a stack in sync needs no approval: no object changes."""
 
 
 @dataclass
@@ -37,6 +40,8 @@ class Approver:
     """The hashes from the command line, by stack id."""
     repaired_ids: Collection[str] = ()
     """The stacks whose hash includes a repair of drift."""
+    approved_rows: Mapping[str, object] = field(default_factory=dict)
+    """The rows of a report that the hashes come from."""
     shown_ids: set[str] = field(default_factory=set)
     """The stacks whose changes were shown at a prompt, so the report needn't repeat them."""
     lacked_hash: bool = False
@@ -44,9 +49,8 @@ class Approver:
 
     def __call__(self, row: Row) -> Decision:
         if row.stack in self.hashes:
-            return Approved(self.hashes[row.stack])
-        # Without changes there is nothing to approve.
-        if row.state == "in-sync":
+            return Approved(self.hashes[row.stack], compare=self._compare)
+        if row.state == "in-sync" and all(effect.kind in _BOOKKEEPING for effect in row.effects):
             return Approved(row.hash or "")
 
         terminal = self._find_terminal()
@@ -68,6 +72,12 @@ class Approver:
         if self.context.args.github or all(stack.id in self.hashes for stack in stacks):
             return False
         return self._find_terminal() is not None
+
+    def _compare(self, fresh: Row) -> RowDifference | None:
+        # Imported here to keep start-up fast: only a stack that has moved needs it.
+        from sluiceway.commands.report_comparison import compare_with_report  # noqa: PLC0415
+
+        return compare_with_report(self.approved_rows.get(fresh.stack), fresh)
 
     def _find_terminal(self) -> Output | None:
         """Return the stream for the prompt. It is stdout only if the report there is text."""

@@ -84,7 +84,7 @@ def deploy_approved(
     )
 
     def finish_row(row: Row) -> Row:
-        if row.drift_checked is None:
+        if row.drift_checked is None and request.approved_report is None:
             row = _add_repair_hint(row, approver.hashes.get(row.stack))
         if request.by_rule:
             row = _leave_for_approval(row)
@@ -151,7 +151,7 @@ def _create_report_approver(
         context.log.write(f"Not deployed, because the report has no hash for them: {names}.")
     if chosen_ids.isdisjoint(approved.hashes):
         context.log.write("The report approves nothing to deploy.")
-    return Approver(context, approved.hashes, approved.repaired_ids)
+    return Approver(context, approved.hashes, approved.repaired_ids, approved.rows)
 
 
 def parse_hashes(

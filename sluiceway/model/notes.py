@@ -21,12 +21,10 @@ RETIRED = "retired"
 REPEATS_EFFECT = "repeats-effect"
 """A note that says no more than an effect does. Only the JSON has it, for programs that read it."""
 
-# The note that a stack no longer has the approved hash. The id says which cause it suggests.
 MOVED = "moved"
-MOVED_BY_VALUES = "moved-by-values"
-MOVED_WITHOUT_KEY = "moved-without-key"
-MOVED_BEFORE_SEALS = "moved-before-seals"
-MOVED_IDS = (MOVED, MOVED_BY_VALUES, MOVED_WITHOUT_KEY, MOVED_BEFORE_SEALS)
+"""The note that a stack no longer has the approved hash."""
+MOVE_CAUSE = "move-cause"
+"""A note that says what has moved, or may have."""
 
 
 class Note(str):

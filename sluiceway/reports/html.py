@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 from xml.etree.ElementTree import Element
 
+from sluiceway.model.effects import Effect
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_count, format_duration
@@ -22,6 +23,7 @@ from sluiceway.reports.view import (
     Group,
     ObjectView,
     RowView,
+    count_destroyed,
     deploy_command,
     describe_state,
     format_location,
@@ -99,10 +101,13 @@ def stacks_html(stacks: Sequence[Stack]) -> str:
 
 def _callouts(views: Mapping[str, RowView]) -> Iterator[Element]:
     """Yield warnings about deletes and failures. The keys of ``views`` are their anchors."""
-    destructive_views = {anchor: view for anchor, view in views.items() if view.destructive}
+    destructive_views = {
+        anchor: view for anchor, view in views.items() if count_destroyed(view.row)
+    }
     if destructive_views:
         objects = [obj for view in destructive_views.values() for obj in view.destructive]
-        yield _callout(_summarize(objects), destructive_views)
+        effects = [effect for view in views.values() for effect in view.destructive_effects]
+        yield _callout(_summarize(objects, effects), destructive_views)
 
     failed_views = {anchor: view for anchor, view in views.items() if view.reasons}
     if failed_views:
@@ -160,7 +165,7 @@ def _row_article(view: RowView, anchor: str, options: Sequence[str] | None) -> E
     content += [_message_paragraph(label, reason.text) for label, reason in view.reasons]
     content += _object_lists(view)
     content += _done_lists(view)
-    content += [_message_paragraph("Note", note) for note in row.notes]
+    content += [_message_paragraph("Note", note) for note in view.notes]
     if command := view.command(options):
         content.append(element("p", "To deploy exactly this:"))
         content.append(_command_box(command, " the deploy of ", element("bdi", row.stack)))
@@ -198,9 +203,9 @@ def _message_paragraph(label: str, message: str) -> Element:
 
 
 def _object_lists(view: RowView) -> Iterator[Element]:
-    # Deletes and replaces can't be collapsed.
-    if view.destructive:
-        yield element("div", _list(_object_items(view.destructive)), class_="list")
+    # What destroys something can't be collapsed.
+    if losses := [*_object_items(view.destructive), *map(_effect_item, view.destructive_effects)]:
+        yield element("div", _list(losses), class_="list")
     if view.others:
         yield _collapsible_list(_summarize(view.others), _object_items(view.others))
     if view.groups:
@@ -212,6 +217,9 @@ def _object_lists(view: RowView) -> Iterator[Element]:
         has_values = any(obj.change.value_lines for obj in view.drift)
         title = view.drift_summary + (" (now → after a repair)" if has_values else "")
         yield _collapsible_list(title, _object_items(view.drift))
+    if items := list(map(_effect_item, view.other_effects)):
+        noun = "other effect" if view.destructive_effects else "effect"
+        yield _collapsible_list(format_count(len(items), noun), items)
 
 
 def _done_lists(view: RowView) -> Iterator[Element]:
@@ -222,8 +230,8 @@ def _done_lists(view: RowView) -> Iterator[Element]:
             yield _collapsible_list(f"{format_count(len(items), 'object')} {verb}", items)
 
 
-def _summarize(objects: Iterable[ObjectView]) -> str:
-    counts = summarize_changes([obj.change for obj in objects])
+def _summarize(objects: Iterable[ObjectView], effects: Sequence[Effect] = ()) -> str:
+    counts = summarize_changes([obj.change for obj in objects], effects)
     return ", ".join(count.text for count in counts)
 
 
@@ -244,6 +252,15 @@ def _object_items(objects: Iterable[ObjectView]) -> list[Element]:
         details = [*map(_remark_span, obj.remarks), _field_list(obj.fields)]
         items.append(_object_item(obj.verb, obj.change.op, obj.change.address, *details))
     return items
+
+
+def _effect_item(effect: Effect) -> Element:
+    css_class = "delete" if effect.is_destructive else "update"
+    label = element("span", "effect", class_=f"op {css_class}")
+    sentence = element(
+        "span", effect.describe(), class_="danger" if effect.is_destructive else None
+    )
+    return element("li", label, " ", sentence, class_="item")
 
 
 def _group_item(group: Group) -> Element:

@@ -67,7 +67,7 @@ def row_document(row: Row) -> Document:
         drift=drift,
         driftChecked=row.drift_checked,
         driftReason=_reason_document(row.drift_reason),
-        effects=[_effect_document(effect) for effect in row.effects] or None,
+        effects=[_effect_document(effect) for effect in row.effects],
         notes=list(row.notes),
         reason=_reason_document(row.reason),
         excused=row.excused or None,

@@ -71,7 +71,7 @@ def _get_result(view: RowView, *, strict: bool) -> _Result | None:
     """Return the result of a row's test case, or None if it passes."""
     row = view.row
     if view.state in {"moved", "refused", "failed"}:
-        message = row.reason.text if row.reason else " ".join(row.notes)
+        message = row.reason.text if row.reason else " ".join(view.notes)
         return _Result("failure", view.state, message or f"The deploy ended as {view.state}.")
 
     reason = row.reason or row.drift_reason

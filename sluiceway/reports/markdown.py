@@ -7,8 +7,10 @@ objects, with its own, stricter function for code spans.
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from enum import IntEnum
 
+from sluiceway.model.effects import Effect
 from sluiceway.model.rows import Row
 from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import escape_markdown, format_count, message_to_markdown, to_code_span
@@ -160,6 +162,30 @@ def list_relabelled(
         yield from (f"  - {code_span(value)}" for value in relabelled.values)
 
 
+def list_effects(
+    effects: Iterable[Effect], code_span: CodeSpan, *, fields: bool = True
+) -> Iterator[str]:
+    """Yield a list item for each effect and, with ``fields``, a nested list of its paths."""
+    for effect in effects:
+        parts = [replace(effect, paths=()).describe()]
+        names = [name for name in (effect.address, *effect.objects) if name and name in parts[0]]
+        if names:
+            parts = re.split(f"(?<= )({'|'.join(map(re.escape, names))})(?![^ ,:])", parts[0])
+        parts[::2] = map(escape_markdown, parts[::2])
+        parts[1::2] = map(code_span, parts[1::2])
+        yield f"- {format_effect_label(effect)} {''.join(parts)}"
+        if fields:
+            yield from (f"  - {code_span(path)}" for path in effect.paths)
+
+
+def format_effect_label(effect: Effect) -> str:
+    return "**Destructive effect:**" if effect.is_destructive else "Effect:"
+
+
+def format_omitted_effects(count: int) -> list[str]:
+    return [f"- {format_count(count, 'effect')}, not listed here."] if count else []
+
+
 def _fence_block(block: Sequence[BlockLine], indent: str) -> Iterator[str]:
     """Yield a code block. Three backticks in a line are escaped, so that they can't end it."""
     is_diff = any(line.sign in "+-" for line in block)
@@ -192,6 +218,7 @@ def _render_row(view: RowView, options: Sequence[str] | None, detail: _Detail) -
     ]
     if drift := _list_at_detail(view.drift, detail):
         paragraphs += [view.drift_heading, "\n".join(drift)]
+    paragraphs.append("\n".join(_list_effects_at_detail(view, detail)))
     paragraphs += _list_messages(view, detail)
     if has_lost_values:
         paragraphs.append("The values of this stack did not fit here. `--values` shows them.")
@@ -209,7 +236,7 @@ def _list_messages(view: RowView, detail: _Detail) -> Iterator[str]:
     for label, reason in view.reasons:
         yield f"{label}: {message_to_markdown(reason.text)}"
     yield "\n".join(_list_done(view, detail))
-    yield "\n".join(f"- Note: {message_to_markdown(note)}" for note in view.row.notes)
+    yield "\n".join(f"- Note: {message_to_markdown(note)}" for note in view.notes)
 
 
 def _list_at_detail(objects: Iterable[ObjectView], detail: _Detail) -> list[str]:
@@ -219,6 +246,14 @@ def _list_at_detail(objects: Iterable[ObjectView], detail: _Detail) -> list[str]
     if detail is _Detail.DESTRUCTIVE_OBJECTS:
         objects = (obj for obj in objects if obj.destructive)
     return list(list_objects(objects, to_code_span, fields=detail >= _Detail.FIELDS))
+
+
+def _list_effects_at_detail(view: RowView, detail: _Detail) -> Iterator[str]:
+    shown = view.destructive_effects if detail >= _Detail.DESTRUCTIVE_OBJECTS else []
+    if detail >= _Detail.ALL_OBJECTS:
+        shown = [*shown, *view.other_effects]
+    yield from list_effects(shown, to_code_span, fields=detail >= _Detail.FIELDS)
+    yield from format_omitted_effects(len(view.row.effects) - len(shown))
 
 
 def _list_done(view: RowView, detail: _Detail) -> Iterator[str]:
@@ -239,7 +274,7 @@ def _header_paragraphs(views: Sequence[RowView], command: str) -> Iterator[str]:
     totals = ", ".join(f"{states[state]} {state}" for state in sorted(states))
     yield f"{format_count(len(views), 'stack')}: {totals}"
 
-    destructive_rows = [view.row for view in views if view.destructive]
+    destructive_rows = [view.row for view in views if describe_losses(view.row)]
     items = [
         f"- **{describe_losses(row)}** in {to_code_span(row.stack)}"
         for row in destructive_rows[:_MAX_STACKS_IN_HEADER]

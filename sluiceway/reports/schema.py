@@ -293,7 +293,9 @@ class RowDocument(TypedDict):
         Annotated[ReasonDocument, Doc("Why the drift check failed, if the preview did not.")]
     ]
     effects: NotRequired[
-        Annotated[list[EffectDocument], Doc("What else a deploy would do, if anything.")]
+        Annotated[
+            list[EffectDocument], Doc("What else a deploy would do. Only earlier releases omit it.")
+        ]
     ]
     notes: Annotated[list[str], Doc("Remarks for the reader. They are not hashed.")]
     reason: NotRequired[Annotated[ReasonDocument, Doc("Why the preview or the deploy failed.")]]

@@ -202,9 +202,9 @@ def _drift_lines(view: RowView) -> Iterator[Line]:
 
 
 def _effect_lines(view: RowView) -> Iterator[Line]:
-    if view.effects:
+    if view.row.effects:
         yield make_line(Span(EFFECTS_HEADING, "head"), depth=1)
-    for effect in view.effects:
+    for effect in (*view.destructive_effects, *view.other_effects):
         sentence = make_visible(effect.describe())
         spans = [Span("*   ", "update"), Span(sentence)]
         if effect.is_destructive:

@@ -58,8 +58,7 @@ class RowView:
     """The content of a row, arranged for display.
 
     Each change is in exactly one of ``destructive``, ``others``, ``groups`` and ``relabelled``.
-    Objects are sorted by op, starting with deletes and replaces, and then by address. Effects
-    start with the destructive ones too.
+    Objects are sorted by op, starting with deletes and replaces, and then by address.
 
     With ``legacy``, the lines are those of the versions that had no groups, didn't put the cause of
     a replace first, and listed computed attributes.
@@ -87,7 +86,8 @@ class RowView:
         self.drift = [
             ObjectView(change, is_drift=True) for change in _sort_for_display(row.drift or ())
         ]
-        self.effects = sorted(row.effects, key=lambda effect: not effect.is_destructive)
+        self.destructive_effects = [effect for effect in row.effects if effect.is_destructive]
+        self.other_effects = [effect for effect in row.effects if not effect.is_destructive]
         self.notes = [note for note in row.notes if get_note_id(note) != REPEATS_EFFECT]
 
     @property
@@ -264,6 +264,16 @@ def describe_losses(row: Row) -> str:
     """Return what a deploy would destroy, such as ``2 deletes, 1 replace``, or an empty string."""
     counts = summarize_changes(row.changes, row.effects)
     return ", ".join(count.text for count in counts if count.destructive)
+
+
+def count_destroyed(row: Row) -> int:
+    """Count the objects that a deploy would delete or replace, by a change or by an effect."""
+    addresses = [change.address for change in row.changes if change.op in DESTRUCTIVE]
+    by_effect: set[str] = set()
+    for effect in row.effects:
+        if effect.is_destructive:
+            by_effect.update(effect.objects or [effect.address])
+    return len(addresses) + len(by_effect.difference(addresses))
 
 
 def is_deployable(row: Row) -> bool:

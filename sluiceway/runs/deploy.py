@@ -16,10 +16,11 @@ from sluiceway.model.advice import add_context_to_commands
 from sluiceway.model.notes import NEEDS_APPROVAL, REFUSED, Note, get_note_id
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Deployed, Failure
+from sluiceway.model.row_difference import RowDifference
 from sluiceway.model.rows import Outcome, Row
 from sluiceway.model.stacks import Stack
 from sluiceway.model.text import join_names
-from sluiceway.runs.approval import describe_external_settings, explain_mismatch, matches_approval
+from sluiceway.runs.approval import explain_mismatch, matches_approval
 from sluiceway.runs.claims import NO_STORE, ObjectKeys, Store, list_object_keys
 from sluiceway.runs.dependencies import DependencyGraph
 from sluiceway.runs.destroy import list_dependents
@@ -35,9 +36,7 @@ from sluiceway.runs.scheduling import run_when_ready
 INTERRUPTED = "Nothing was deployed: the run was interrupted before this stack's deploy began."
 PREVIEW_FAILED = "Nothing was deployed: the changes could not be determined."
 UNKNOWN_PROGRESS = "It is not known how far the deploy got. A new preview shows what is left."
-SHARED_OBJECT_HINT = (
-    "This can happen if it shares an object with a stack that this run deployed earlier."
-)
+SHARED_OBJECT_HINT = "It shares an object with a stack that this run deployed earlier."
 _CONTEXT_SWITCHED = (
     "Nothing was deployed: the kubeconfig's current context has changed since the preview."
 )
@@ -57,6 +56,10 @@ class Approved:
         default=lambda _row: None, compare=False, repr=False
     )
     """A last check just before the plan is applied. It returns why to refuse, or None."""
+    compare: Callable[[Row], RowDifference | None] = field(
+        default=lambda _row: None, compare=False, repr=False
+    )
+    """Says how a row that has moved differs from the approved one. None if that is not at hand."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,7 +153,7 @@ class _DeploySeries:
     prerequisites: Mapping[str, Collection[str]]
     _blockers: dict[str, Row] = field(default_factory=dict)
     """For each stack that holds back its dependents, the row that is the first cause."""
-    _has_deployed: bool = False
+    _deployed_objects: set[tuple[str, str]] = field(default_factory=set)
     _approval_lock: Lock = field(default_factory=Lock)
 
     def deploy(self, stack: Stack) -> Row:
@@ -174,11 +177,12 @@ class _DeploySeries:
             minutes=self.options.minutes,
             approved=self.options.hashes.get(stack.id, ""),
         )
-        if row.outcome == "moved" and self._has_deployed:
+        objects = list_object_keys(row)
+        if row.outcome == "moved" and not objects.isdisjoint(self._deployed_objects):
             row = row.with_notes(SHARED_OBJECT_HINT)
 
         if row.outcome == "deployed":
-            self._has_deployed = True
+            self._deployed_objects.update(objects)
         elif row.state != "in-sync" or row.outcome == "failed":
             self._blockers[stack.id] = row
         return excuse_discovered_stack(row, stack) if row.state == "preview-failed" else row
@@ -273,7 +277,7 @@ class _PreviewedDeploy:
         if isinstance(decision, Declined):
             return _refuse(row, decision.note)
         if not matches_approval(self.job, self.stack, self.private, self.result, decision.hash):
-            return self._end_as_moved(decision.hash)
+            return self._end_as_moved(decision)
 
         # A prompt may have been open for a long time.
         if self.job.destination(self.stack) != row.destination:
@@ -327,10 +331,11 @@ class _PreviewedDeploy:
         row = replace(row, outcome="failed", reason=wait_result.reason)
         return row.with_notes(_NOT_RUNNING)
 
-    def _end_as_moved(self, approved: str) -> Row:
-        notes = explain_mismatch(self.result, approved, repair_drift=self.options.repair_drift)
+    def _end_as_moved(self, approved: Approved) -> Row:
+        difference = approved.compare(self.row)
+        notes = explain_mismatch(self.job, self.stack, self.result, approved.hash, difference)
         row = replace(self.row, outcome="moved", reason=self._detect_random_render())
-        return row.with_notes(*describe_external_settings(self.stack, row), *notes)
+        return row.with_notes(*notes)
 
     def _detect_random_render(self) -> Reason | None:
         """Return a reason if the code renders differently each time, so no approval can match."""

@@ -20,10 +20,10 @@ UNHELD, KEPT = "not all is held yet", "something is kept"
 
 @dataclass
 class Web:
-    """A stack whose row reads the same whatever its value is. Without a ``key`` at all it is an earlier version's."""
+    """A stack whose row reads the same whatever its value is."""
 
     value: str | None = f"{CANARY}-two"
-    key: str | None = "the-key-of-the-namespace"
+    key: str = "the-key-of-the-namespace"
     upkeep: bool = False
 
     def __call__(self, place: Workplace) -> Preview:
@@ -32,7 +32,7 @@ class Web:
             Diff("web", (UPDATE,) if self.value else ()),
             notes=(KEPT, UNHELD) if self.upkeep else (KEPT,),
             upkeep=self.upkeep,
-            seals=None if self.key is None else seal_objects(place.seal_key or self.key, stated),
+            seals=seal_objects(place.seal_key or self.key, stated),
         )
 
     def deployed(self, stack: str) -> None:
@@ -56,9 +56,8 @@ def ticked(world: World, ada: Person) -> None:
 @pytest.mark.parametrize(
     ("then", "now", "words"),
     [
-        (Web(), Web("three"), "A value that the row does not show may have changed"),
-        (Web(key=None), Web(), "from before ticks covered values"),
-        (Web(), Web(key=""), "read the key that covers values"),
+        (Web(), Web("three"), "The row lists what was approved, so a value or a covered file has changed"),
+        (Web(), Web(key=""), "the approval has a key that this job"),
     ],
 )
 def test_a_tick_moves_once_and_says_why(  # noqa: PLR0913, PLR0917 - three fixtures, and a case
@@ -76,16 +75,12 @@ def test_a_tick_moves_once_and_says_why(  # noqa: PLR0913, PLR0917 - three fixtu
     assert "cover" not in world.row("web").text()
 
 
-@pytest.mark.parametrize(("key", "words"), [(Web.key, "a value that it does not show"), (None, "before ticks covered")])
-def test_a_scan_carries_no_tick_over_to_other_values(
-    world: World, ada: Person, web: Web, key: str | None, words: str
-) -> None:
-    web.key = key
+def test_a_scan_carries_no_tick_over_to_other_values(world: World, ada: Person, web: Web) -> None:
     ticked(world, ada)
-    web.value, web.key = "three", Web.key
+    web.value = "three"
     world.push("web")
     assert (world.job("push").code, world.row("web").ticked, world.records("web")) == (0, False, [])
-    assert words in world.row("web").text()
+    assert "a value that it does not show" in world.row("web").text()
 
 
 def test_values_leave_no_trace_except_a_keyed_hash(world: World, ada: Person, web: Web, tmp_path: Path) -> None:

@@ -95,6 +95,7 @@ def test_row_with_changes_drift_and_reason() -> None:
                     }
                 ],
                 "driftChecked": True,
+                "effects": [],
                 "notes": [],
                 "reason": {"kind": "tool-error", "exitCode": 2, "detail": "conflict", "names": {}, "text": "It broke."},
             }
@@ -104,7 +105,7 @@ def test_row_with_changes_drift_and_reason() -> None:
 
 def test_order_of_keys() -> None:
     document = row_document(Row("web", "kubectl", "pending", hash="0" * 16, changes=(UPDATE,), notes=("x",)))
-    assert list(document) == ["stack", "tool", "state", "hash", "seconds", "counts", "changes", "notes"]
+    assert list(document) == ["stack", "tool", "state", "hash", "seconds", "counts", "changes", "effects", "notes"]
 
 
 def test_keys_without_a_value_are_omitted() -> None:

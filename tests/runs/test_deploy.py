@@ -9,9 +9,8 @@ from sluiceway.job_log.masking import Masker
 from sluiceway.model.changes import Diff, ShownValue
 from sluiceway.model.hashing import diff_hash
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure
-from sluiceway.model.rows import Row
+from sluiceway.model.rows import Footprint, Row
 from sluiceway.model.sealing import UNSEALED, Seals
-from sluiceway.runs.approval import OLD_APPROVAL_HINT, UNREADABLE_KEY_HINT, VALUES_HINT
 from sluiceway.runs.deploy import (
     PREVIEW_FAILED,
     SHARED_OBJECT_HINT,
@@ -250,8 +249,10 @@ def test_each_stack_is_previewed_after_the_previous_deploy(world: World) -> None
     assert adapter.calls[2:] == ["preview a", "deploy a", "preview b", "deploy b"]
 
 
-def test_move_after_another_deploy_suggests_a_shared_object(world: World) -> None:
-    adapter, selected = FakeAdapter(previews={"a": (UPDATE,), "b": (UPDATE,)}), stacks("a", "b")
+def test_move_after_another_deploy_names_a_shared_object_as_a_cause(world: World) -> None:
+    places = {"a": "one", "b": "one", "c": "another"}
+    previews = {name: Preview(Diff(name, (UPDATE,)), footprint=Footprint(where)) for name, where in places.items()}
+    adapter, selected = FakeAdapter(previews=previews), stacks(*places)
 
     def has_hint(*approved_stacks: str) -> list[bool]:
         options = DeployOptions(
@@ -261,8 +262,8 @@ def test_move_after_another_deploy_suggests_a_shared_object(world: World) -> Non
             SHARED_OBJECT_HINT in row.notes for row in deploy_stacks(world.job(adapter, selected), selected, options)
         ]
 
-    assert has_hint("a") == [False, True]
-    assert has_hint() == [False, False]
+    assert has_hint("a") == [False, True, False]
+    assert has_hint() == [False, False, False]
 
 
 @pytest.mark.parametrize(
@@ -327,7 +328,7 @@ def test_a_value_that_changed_since_the_approval_deploys_nothing(world: World) -
     adapter = sealing_adapter("three")
     row = deploy(world, adapter, approve_hash(approved_hash))
     assert row.outcome == "moved"
-    assert VALUES_HINT in row.notes[-1]
+    assert "a value or a covered file has changed" in row.notes[0]
     assert "deploy web" not in adapter.calls
     assert deploy(world, sealing_adapter("two"), approve_hash(approved_hash)).outcome == "deployed"
 
@@ -362,10 +363,10 @@ def test_keyless_hash_does_not_depend_on_a_masked_value(world: World) -> None:
     assert first.hash == second.hash
 
 
-def test_approval_from_before_seals_moves_and_explains_why(world: World) -> None:
+def test_hash_of_the_row_alone_is_not_accepted(world: World) -> None:
     row = deploy(world, sealing_adapter("two"), approve_hash(HASH))
     assert row.outcome == "moved"
-    assert OLD_APPROVAL_HINT in row.notes[-1]
+    assert "or an earlier release made the hash" in row.notes[0]
 
 
 def test_keyless_approval_still_matches_once_a_key_exists(world: World) -> None:
@@ -378,7 +379,7 @@ def test_keyed_approval_does_not_match_without_the_key(world: World) -> None:
     row = deploy(world, sealing_adapter(None), approve_hash(hash_for_digest(world, "two")))
     assert row.outcome == "moved"
     assert "does not cover values: no key" in " ".join(row.notes)
-    assert UNREADABLE_KEY_HINT in row.notes[-1]
+    assert "a key that this job can't read" in row.notes[-2]
 
 
 def test_keyless_approval_does_not_match_an_adapter_without_seals(world: World) -> None:

@@ -29,19 +29,10 @@ from sluiceway.dashboard.errors import DashboardError, GitHubError
 from sluiceway.dashboard.github import Issue, State
 from sluiceway.dashboard.issue.comments import WAITING_HEADING, comment_on_stacks
 from sluiceway.dashboard.issue.lookup import find_closed_dashboard, find_dashboard
-from sluiceway.dashboard.issue.writing import TICK_PREDATES_SEALS
 from sluiceway.dashboard.workflow.reporting import report_rows
 from sluiceway.dashboard.workflow.step import Step
-from sluiceway.model.notes import (
-    MOVED_BEFORE_SEALS,
-    MOVED_BY_VALUES,
-    MOVED_IDS,
-    MOVED_WITHOUT_KEY,
-    REFUSED,
-    get_note_id,
-)
+from sluiceway.model.notes import MOVE_CAUSE, MOVED, REFUSED, get_note_id
 from sluiceway.model.rows import Outcome, Row
-from sluiceway.runs.approval import VALUES_HINT
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.preview import preview_stack
 
@@ -55,12 +46,6 @@ _STATUSES: dict[Outcome, tuple[State, str]] = {
     "refused": (State.ERROR, "Interrupted: nothing was deployed."),
     "failed": (State.FAILURE, "The deploy failed; the run's log and summary say why."),
 }
-_MOVE_CAUSES = {
-    MOVED_BY_VALUES: VALUES_HINT,
-    MOVED_BEFORE_SEALS: TICK_PREDATES_SEALS,
-    MOVED_WITHOUT_KEY: "The job that deploys can't read the key that covers values.",
-}
-"""The dashboard's wording for why a hash has changed, by the id of the row's note."""
 _CANCELLED = "The run was cancelled, and could not preview this stack"
 _OUT_OF_TIME = "The job was near its time limit, and could not preview this stack"
 
@@ -222,7 +207,7 @@ def _run_deploy(step: Step, gate: Gate) -> tuple[Row, set[str]]:
         row = deploy_stack(
             job,
             stack,
-            approve=lambda _row: Approved(approval.hash, confirm),
+            approve=lambda _row: Approved(approval.hash, confirm, gate.compare),
             repair_drift=approval.drift,
             approved=approval.hash,
         )
@@ -283,19 +268,19 @@ def _drop_preview_notes(row: Row, preview_notes: Collection[str]) -> Row:
 
 def _drop_terminal_notes(row: Row, *, is_refused: bool) -> Row:
     """Drop the notes about a move or a refusal. The dashboard adds its own, which name the run."""
-    dropped_ids = {*MOVED_IDS, REFUSED} if is_refused else set(MOVED_IDS)
+    dropped_ids = {MOVED, MOVE_CAUSE, REFUSED} if is_refused else {MOVED, MOVE_CAUSE}
     notes = tuple(note for note in row.notes if get_note_id(note) not in dropped_ids)
     return replace(row, notes=notes)
 
 
 def _describe_move(step: Step, row: Row) -> str:
-    """Return the likely reason why the hash changed. The row itself may look the same as before."""
+    """Say why the hash changed. The row itself may look the same as before."""
     if row.reason is not None:
         return describe_failure(row.reason, step.settings)
-    for note_id in map(get_note_id, row.notes):
-        if note_id in _MOVE_CAUSES:
-            return _MOVE_CAUSES[note_id]
-    return ""
+    causes = [note for note in row.notes if get_note_id(note) == MOVE_CAUSE]
+    if causes and step.settings.redact:
+        return "The log of the run says more."
+    return " ".join(cause[0].upper() + cause[1:] for cause in causes)
 
 
 def _explain_failure(step: Step, row: Row) -> str:

@@ -8,6 +8,7 @@ from secrets import token_hex
 
 from sluiceway.dashboard.apply.tracing import TickedRow
 from sluiceway.dashboard.body.comparing import check_ticked_text
+from sluiceway.dashboard.body.outlines import compare_with_tick
 from sluiceway.dashboard.commits.freshness import OUTDATED, find_outdated_stacks
 from sluiceway.dashboard.deployments.by_rule import (
     FAILED_BEFORE,
@@ -26,6 +27,7 @@ from sluiceway.dashboard.deployments.rules import TickerCheck, read_current_rule
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import State
 from sluiceway.dashboard.workflow.step import Step
+from sluiceway.model.row_difference import RowDifference
 from sluiceway.model.rows import Row
 
 
@@ -62,6 +64,12 @@ class Gate:
             self._claim_error = error
             return str(error)
         return None
+
+    def compare(self, fresh: Row) -> RowDifference | None:
+        """Say how a row that has moved differs from the ticked one, if there is one."""
+        if self._ticked is None:
+            return None
+        return compare_with_tick(self._ticked.row, fresh, self._step.settings)
 
     def claim(self) -> None:
         """Claim the record, or raise ``DashboardError``. Of several jobs, the oldest claim wins."""

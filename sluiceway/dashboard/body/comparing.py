@@ -2,8 +2,9 @@
 
 Every workflow of the repo acts as the same bot as we do, so an attacker with write access can put a
 harmless text above the hash of a harmful change. Before a deploy, the ticked text is therefore
-compared with a fresh preview. Its counts, objects and fields must match one of the row's forms.
-Times, links, notes and field managers may differ, but must not contain markup that hides the rest.
+compared with a fresh preview. Its counts, objects, fields and effects must match one of the row's
+forms. Times, links, notes and field managers may differ, but must not contain markup that hides the
+rest.
 """
 
 import glob
@@ -21,6 +22,7 @@ from sluiceway.dashboard.body.rows import TARGET_BODY_SIZE, UNTICKED, DashboardR
 from sluiceway.model.changes import Change, Edit
 from sluiceway.model.order import natural_key
 from sluiceway.model.rows import Row
+from sluiceway.reports.view import count_destroyed
 
 DIFFERS = "The row that was ticked did not show what a deploy would do."
 HIDES_DELETES = "The row that was ticked did not name what a deploy would delete or replace."
@@ -48,7 +50,8 @@ _REMOVE_OUR_INVISIBLES = str.maketrans("", "", "\u200b\u200e")
 _COUNT = re.compile(r"(?:\*\*)?\d+ [a-z]+(?:\*\*)?")
 _CHANGE_LINE = re.compile(
     r"- \W*(?:\d+ \w+ )?"
-    r"(?:will be|create|update|delete|replace|take over|forget|move|gone|changed)\b",
+    r"(?:will be|create|update|delete|replace|take over|forget|move|gone|changed"
+    r"|(?:destructive )?effect(?=:)|effects?(?=, not listed))\b",
     re.IGNORECASE,
 )
 _MANAGER_REMARK = re.compile(r" \((?:owned by|from) `[^`]*`\)$")
@@ -107,7 +110,6 @@ def check_ticked_text(
     if content is None:
         return DIFFERS
 
-    is_destructive = any(change.op in ("delete", "replace") for change in fresh.changes)
     # A row from before `redact` was turned on shows more than necessary, which does no harm.
     for redact, legacy in product({settings.redact, False}, (False, True)):
         forms = draw_all_forms(fresh, replace(settings, redact=redact), legacy=legacy)
@@ -116,7 +118,7 @@ def check_ticked_text(
         if _matches_any(content, (forms.one_line, forms.minimal), fresh.stack):
             size_with_summary = body_size + utf16_length(forms.summary) + _SIZE_TOLERANCE
             had_room = size_with_summary <= TARGET_BODY_SIZE
-            return HIDES_DELETES if is_destructive and had_room else None
+            return HIDES_DELETES if count_destroyed(fresh) and had_room else None
     return None if _matches_edit_per_key(content, fresh, settings) else DIFFERS
 
 
@@ -156,29 +158,33 @@ def _matches_any(content: _RowContent, fresh_texts: Sequence[str], stack: str) -
 
 def _extract_content(text: str, stack: str) -> _RowContent | None:
     """Return None if the text names another stack, or has markup that we never write."""
-    first_line, *other_lines = text.split("\n")
+    first_line = text.partition("\n")[0]
     title = f"{UNTICKED}**{code_span(stack)}"
     description = strip_marker(first_line).removeprefix(title)
     # A backtick would extend the code span of the stack's name.
     if not first_line.startswith(title) or description.startswith("`"):
         return None
-    if not _is_inert(description):
+    change_lines, notes = split_details(text)
+    if not all(map(_is_inert, (description, *notes))):
         return None
-
-    change_lines = []
-    in_folds = False
-    # The last line is the `end` marker, and the folds start at the first blank line.
-    for indented_line in other_lines[:-1]:
-        line = indented_line.removeprefix("  ").rstrip()
-        in_folds = in_folds or not line
-        is_note = not in_folds and line.startswith("- ") and not _CHANGE_LINE.match(line)
-        if not is_note:
-            change_lines += _remove_managers(line)
-        elif not _is_inert(strip_marker(line)):
-            return None
 
     counts = _COUNT.findall("".join(_split_prose(description)))
     return _RowContent(tuple(counts), tuple(change_lines))
+
+
+def split_details(text: str) -> tuple[list[str], list[str]]:
+    """Split the lines below a row's headline into those that say what a deploy does, and notes."""
+    change_lines, notes = [], []
+    in_folds = False
+    # The last line is the `end` marker, and the folds start at the first blank line.
+    for indented_line in text.split("\n")[1:-1]:
+        line = indented_line.removeprefix("  ").rstrip()
+        in_folds = in_folds or not line
+        if not in_folds and line.startswith("- ") and not _CHANGE_LINE.match(line):
+            notes.append(strip_marker(line))
+        else:
+            change_lines += _remove_managers(line)
+    return change_lines, notes
 
 
 def _remove_managers(line: str) -> list[str]:

@@ -29,6 +29,7 @@ from sluiceway.dashboard.body.rows import (
     SYNCED_STATES,
     TARGET_BODY_SIZE,
     UNTICKED,
+    VERSION_KEY,
     DashboardRow,
     Deployment,
     FailedDeploy,
@@ -37,6 +38,7 @@ from sluiceway.dashboard.body.rows import (
     utf16_length,
 )
 from sluiceway.dashboard.body.rule_lines import list_rule_lines
+from sluiceway.model.effects import Effect
 from sluiceway.model.notes import (
     BLOCKED,
     CLUSTER_NOT_TIED,
@@ -51,12 +53,15 @@ from sluiceway.model.value_lines import without_values
 from sluiceway.reports.markdown import (
     format_counts,
     format_destination,
+    format_effect_label,
+    format_omitted_effects,
     format_verb,
+    list_effects,
     list_groups,
     list_objects,
     list_relabelled,
 )
-from sluiceway.reports.view import ObjectView, RowView
+from sluiceway.reports.view import ObjectView, RowView, count_destroyed
 
 _MAX_NAMED_DEPENDENCIES = 3
 """A queued row that waits for more stacks only counts them."""
@@ -181,6 +186,7 @@ def _apply_outcome(row: Row) -> Row:
             hash=None,
             changes=(),
             drift=None,
+            effects=(),
             reason=None,
             notes=notes,
             upkeep=False,
@@ -226,7 +232,7 @@ class _RowDrawer:
 
     def draw(self) -> DashboardRow:
         return DashboardRow(
-            self._make_marker(with_reason=True),
+            self._make_marker(full=True),
             texts=self._draw_texts(),
             ticked=False if self._has_box else None,
             minimal_text=self._draw_minimal_text(),
@@ -234,7 +240,7 @@ class _RowDrawer:
 
     def draw_all_forms(self) -> RowForms:
         marker = self._make_marker()
-        headline = self._draw_headline(*format_counts(self._view.counts))
+        headline = self._draw_headline(*self._format_counts())
         return RowForms(
             full=format_row(headline, marker, self._draw_details(full=True, list_notes=False)),
             summary=format_row(headline, marker, self._draw_details(full=False, list_notes=False)),
@@ -248,12 +254,12 @@ class _RowDrawer:
         if self._is_unlisted and not self._failed:
             return (format_row("", marker),)
 
-        counts = format_counts(self._view.counts)
+        counts = self._format_counts()
         destination = "" if self._settings.redact else format_destination(self._row, code_span)
         parts = (*counts, destination, self._link_to_preview())
         headline = self._draw_headline(*parts, self._link_to_changes())
         details = self._draw_details(full=True, list_notes=True)
-        texts = [format_row(headline, self._make_marker(with_reason=True), details)]
+        texts = [format_row(headline, self._make_marker(full=True), details)]
 
         # A summary loses its notes and the link to the code before it loses its deletes.
         summary = self._draw_details(full=False, list_notes=True)
@@ -272,20 +278,29 @@ class _RowDrawer:
         """Return one line without the failed deploy and with a shorter count of drift, or ""."""
         if not (self._failed or self._view.drift):
             return ""
-        counts = format_counts(self._view.counts)
+        counts = self._format_counts()
         if self._view.drift:
-            counts[-1] = f"{len(self._view.drift)} drifted"
+            counts[counts.index(self._view.drift_summary)] = f"{len(self._view.drift)} drifted"
         headline = "" if self._is_unlisted else self._draw_headline(*counts)
         return format_row(headline, Marker("row", self._get_stack_keys()), short=True)
 
-    def _make_marker(self, *, with_reason: bool = False) -> Marker:
-        failure_keys = get_failure_keys(self._failed, with_reason=with_reason)
-        return Marker("row", self._get_stack_keys() | failure_keys)
+    def _format_counts(self) -> list[str]:
+        """Count all effects too, since a row may be cut down to its headline."""
+        counts = format_counts(self._view.counts)
+        if uncounted := sum(not effect.is_work for effect in self._view.other_effects):
+            counts.append(format_count(uncounted, "effect"))
+        return counts
+
+    def _make_marker(self, *, full: bool = False) -> Marker:
+        keys = self._get_stack_keys() | get_failure_keys(self._failed, with_reason=full)
+        if full and self._has_box:
+            keys[VERSION_KEY] = "2"
+        return Marker("row", keys)
 
     def _get_stack_keys(self) -> dict[str, str]:
         """Return the keys that describe the stack. Those that are 0 or empty are omitted."""
         row, view = self._row, self._view
-        destroys = len(view.destructive)
+        destroys = count_destroyed(row)
         deletes = sum(change.op == "delete" for change in row.changes)
         optional = {
             "hash": row.hash if self._has_box else None,
@@ -326,6 +341,8 @@ class _RowDrawer:
         is_brief = self._settings.redact or not list_notes
         lines = [
             *self._list_destructive_changes(full=full),
+            *self._list_effects(view.other_effects if full else ()),
+            *format_omitted_effects(0 if full else len(view.other_effects)),
             *self._list_failures(full=full),
             *self._explain_box(),
             *list_rule_lines(self._row, self._settings, rule_run=self._rule_run, brief=is_brief),
@@ -345,10 +362,18 @@ class _RowDrawer:
         """List all deletes and replaces, or only count them. A partial list would read as all."""
         destructive = self._view.destructive
         lines = list(self._list_objects(destructive, _format_destructive_verb, fields=full))
+        lines += self._list_effects(self._view.destructive_effects)
         if full or utf16_length("\n  ".join(lines)) <= TARGET_BODY_SIZE:
             return lines
-        objects = format_count(len(destructive), "object")
+        objects = format_count(count_destroyed(self._row), "object")
         return [f"- **{objects} will be deleted or replaced**, not listed here."]
+
+    def _list_effects(self, effects: Sequence[Effect]) -> Iterable[str]:
+        """Return a line for each effect. A redacted dashboard only counts them by kind."""
+        if not self._settings.redact:
+            return list_effects(effects, code_span)
+        counts = Counter((format_effect_label(effect), effect.kind) for effect in effects)
+        return [f"- {label} {count} of type `{kind}`" for (label, kind), count in counts.items()]
 
     def _list_failures(self, *, full: bool) -> Iterator[str]:
         for label, reason in self._view.reasons:
@@ -382,9 +407,9 @@ class _RowDrawer:
             yield f"- No box: {cause}. The next scan redraws this row."
 
     def _list_notes(self, *, only_count: bool) -> list[str]:
-        notes = self._row.notes
+        notes = self._view.notes
         if self._row.blocked_by:
-            notes = tuple(note for note in notes if get_note_id(note) != BLOCKED)
+            notes = [note for note in notes if get_note_id(note) != BLOCKED]
         if not notes:
             return []
         if only_count:

@@ -54,6 +54,9 @@ TICKED = "- [x] "
 FAILED_LABEL = "**last deploy failed**"
 """How a row of one line shows a failed deploy."""
 
+VERSION_KEY = "v"
+"""It says that a hash covers effects, old values and files. A shortened row omits it."""
+
 FAILURE_KEYS = ("failed", "failed-run", "failed-why")
 FORM_KEYS = ("lines", "short")
 """These keys of a marker describe the row's text, and not its stack."""
@@ -127,6 +130,11 @@ class DashboardRow:
     def hash(self) -> str | None:
         """What a tick approves. Only a row that was drawn from a fresh diff has a hash."""
         return self.marker.keys.get("hash")
+
+    @property
+    def is_of_earlier_release(self) -> bool:
+        """Whether the row's hash is known to cover less than those of today."""
+        return self.hash is not None and not self.short and VERSION_KEY not in self.marker.keys
 
     @property
     def deletes(self) -> int:

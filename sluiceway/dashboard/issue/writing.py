@@ -35,7 +35,6 @@ STALE_TICK = (
     "This row, or a value that it does not show, changed after it was ticked. "
     "Review it, then tick it again."
 )
-TICK_PREDATES_SEALS = "The tick is from before ticks covered values too: tick again."
 BOX_GONE = "The row changed after it was ticked. It has no box now, or is gone."
 HISTORY_MAY_BE_HIDDEN = (
     "If this persists, GitHub hides the history from this token, and no tick deploys anything."

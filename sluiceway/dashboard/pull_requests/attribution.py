@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from sluiceway.model.changes import Change
+from sluiceway.model.effects import Effect
 from sluiceway.model.rows import Footprint, Row
 from sluiceway.model.sealing import Seals
 from sluiceway.model.text import format_count, join_names
@@ -78,14 +79,48 @@ def _split_changes(row: Row, merged: SidePreview, base: SidePreview) -> Attribut
     else:
         own_notes += [note for note in row.notes if note not in common_notes]
 
+    own_effects, inherited_effects = _split_effects(merged, base, own_changes, inherited_changes)
+
     own_row = inherited_row = None
-    if own_changes or own_notes or row.reason not in (None, base.row.reason):
-        own_row = replace(row, changes=tuple(own_changes), notes=tuple(own_notes))
-    if inherited_changes:
+    if own_changes or own_effects or own_notes or row.reason not in (None, base.row.reason):
+        own_row = replace(
+            row, changes=tuple(own_changes), effects=own_effects, notes=tuple(own_notes)
+        )
+    if inherited_changes or any(effect.is_work for effect in inherited_effects):
         inherited_row = replace(
-            row, changes=tuple(inherited_changes), notes=common_notes, reason=None
+            row,
+            changes=tuple(inherited_changes),
+            effects=inherited_effects,
+            notes=common_notes,
+            reason=None,
         )
     return Attribution(own_row, inherited_row)
+
+
+def _split_effects(
+    merged: SidePreview,
+    base: SidePreview,
+    own_changes: Sequence[Change],
+    inherited_changes: Sequence[Change],
+) -> tuple[tuple[Effect, ...], tuple[Effect, ...]]:
+    """Return the pull request's effects, and the inherited ones.
+
+    An effect of both sides, such as a hook, still comes with the pull request's own changes,
+    unless it belongs to something that is inherited.
+    """
+    base_effects = set(base.row.effects)
+    inherited_addresses = {change.address for change in inherited_changes}
+    digests, base_digests = merged.seals.digests or {}, base.seals.digests or {}
+
+    own_effects, inherited_effects = [], []
+    for effect in merged.row.effects:
+        address = effect.address
+        is_same = effect in base_effects and digests.get(address) == base_digests.get(address)
+        if is_same and (not own_changes or effect.is_work or address in inherited_addresses):
+            inherited_effects.append(effect)
+        else:
+            own_effects.append(effect)
+    return tuple(own_effects), tuple(inherited_effects)
 
 
 def _has_same_values(change: Change, merged: SidePreview, base: SidePreview) -> bool:

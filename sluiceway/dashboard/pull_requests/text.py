@@ -17,7 +17,7 @@ from sluiceway.dashboard.pull_requests.handover import Forecast, Unpreviewed
 from sluiceway.model.order import sort_by_code_unit
 from sluiceway.model.rows import Row
 from sluiceway.model.text import format_count
-from sluiceway.reports.view import DESTRUCTIVE
+from sluiceway.reports.view import count_destroyed
 
 TITLE = "## What merging would deploy"
 OVERTAKEN_COMMENT = (
@@ -168,7 +168,8 @@ def _choose_section(row: Row) -> _Section:
         return _Section.FAILED
     if row.state == "waiting":
         return _Section.WAITING
-    return _Section.CHANGED if row.changes else _Section.UNCHANGED
+    is_changed = row.changes or (row.effects and row.state == "pending")
+    return _Section.CHANGED if is_changed else _Section.UNCHANGED
 
 
 def _explain_unpreviewed(entry: Unpreviewed) -> str:
@@ -274,7 +275,7 @@ def _describe_counts(forecast: Forecast) -> str:
 
 
 def _describe_deletes(rows: Iterable[Row]) -> Iterator[str]:
-    counts = [count for count in map(_count_destroyed, rows) if count]
+    counts = [count for count in map(count_destroyed, rows) if count]
     if counts:
         objects = format_count(sum(counts), "object")
         stacks = format_count(len(counts), "stack")
@@ -282,12 +283,12 @@ def _describe_deletes(rows: Iterable[Row]) -> Iterator[str]:
 
 
 def _summarise_inherited(rows: Sequence[Row]) -> str:
-    changes = format_count(sum(len(row.changes) for row in rows), "change")
+    changes = format_count(sum(map(_count_changes, rows)), "change")
     summary = f"The default branch would deploy {changes} anyway"
-    if destroyed := sum(map(_count_destroyed, rows)):
+    if destroyed := sum(map(count_destroyed, rows)):
         summary += f", with {format_count(destroyed, 'object')} deleted or replaced"
     return summary
 
 
-def _count_destroyed(row: Row) -> int:
-    return sum(change.op in DESTRUCTIVE for change in row.changes)
+def _count_changes(row: Row) -> int:
+    return len(row.changes) + sum(effect.is_work for effect in row.effects)

@@ -39,7 +39,6 @@ from sluiceway.dashboard.issue.notifications import Notifier
 from sluiceway.dashboard.issue.previews import draw_preview
 from sluiceway.dashboard.issue.writing import (
     STALE_TICK,
-    TICK_PREDATES_SEALS,
     WriteResult,
     explain_lost_ticks,
     render_board,
@@ -49,7 +48,7 @@ from sluiceway.dashboard.scan.undeclared import update_undeclared
 from sluiceway.dashboard.settle import end_dead_records
 from sluiceway.dashboard.workflow.step import Step
 from sluiceway.model.rows import Row
-from sluiceway.runs.approval import predates_seals
+from sluiceway.runs.approval import EARLIER_RELEASE
 
 _LABEL_COLOR = "0e6ba8"
 _LABEL_DESCRIPTION = "The dashboard of Sluiceway"
@@ -224,10 +223,8 @@ class _ScanChange:
 
     def _note_stale_ticks(self, board: Board, stale_stacks: Sequence[str]) -> None:
         for stack in stale_stacks:
-            self._notes.setdefault(stack, STALE_TICK)
-        for row in self._previews.rows:
-            if row.stack in stale_stacks and predates_seals(row, board.rows[row.stack].hash):
-                self._notes[row.stack] = TICK_PREDATES_SEALS
+            is_old = board.rows[stack].is_of_earlier_release
+            self._notes.setdefault(stack, EARLIER_RELEASE if is_old else STALE_TICK)
 
     def _draw_working_rows(self, board: Board) -> Iterator[DashboardRow]:
         """Yield the rows of open records. Even a removed stack needs one, to find its record."""

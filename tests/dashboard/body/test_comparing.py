@@ -9,6 +9,7 @@ import pytest
 from sluiceway.dashboard.body import TARGET_BODY_SIZE, FailedDeploy, clear_tick, draw_row, parse_body
 from sluiceway.dashboard.body.comparing import DIFFERS, check_ticked_text, may_be_hidden
 from sluiceway.model.changes import Change, Edit, Holder, ShownValue
+from sluiceway.model.effects import Effect
 from sluiceway.model.rows import Row
 from tests import released
 from tests.dashboard.body.boards import (
@@ -49,6 +50,8 @@ def test_every_drawn_form_passes_the_comparison(row: Row, failed: FailedDeploy |
 def test_no_name_makes_a_genuine_row_look_forged(name: str) -> None:
     changes = (Change(name, name, name, "delete"), Change(f"{name}2", name, name, "update", (name,)))
     row = replace(pending(name, HASH, *changes), notes=(name, f"Run `{name}` on urn::{name}."))
+    effects = (Effect("delete-claims", name, objects=(name,)), Effect("overwrite", name, paths=(name,)))
+    row = replace(row, effects=(*effects, Effect("run", name, name, name, name)))
     check_every_form(row, FailedDeploy(AT, "1", name), name)
     text = body(board(draw_row(row, SETTINGS), draw_row(pending("\U0010ffff"), SETTINGS)))
     assert not may_be_hidden(text, parse_body(text).rows["\U0010ffff"])

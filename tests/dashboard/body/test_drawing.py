@@ -57,7 +57,7 @@ def test_a_pending_row_with_everything() -> None:
         "[full preview](https://github.example/o/r/actions/runs/4711) "
         '<!-- sluiceway:row stack="envs/prod" state="pending" hash="0123456789abcdef" destroys="2" deletes="1" '
         'drift="2" failed="2026-11-30T12:30Z" failed-run="12" '
-        'failed-why="The%20tool%20ended%20with%20an%20error." -->\n'
+        'failed-why="The%20tool%20ended%20with%20an%20error." v="2" -->\n'
         "  - **Will be deleted:** `ConfigMap/shop/old`\n"
         "  - **Will be replaced:** `Deployment.apps/shop/api`\n"
         "    - `spec.selector` (forces the replace)\n"
@@ -138,7 +138,9 @@ def test_all_of_the_deletes_are_listed_or_none(row: Row) -> None:
     drawn = draw_row(row, SETTINGS)
     loud = sum(change.op in DESTRUCTIVE for change in row.changes) if drawn.state != "in-sync" else 0
     assert {text.count("- **Will be ") for text in drawn.texts} <= {0, loud}
-    assert drawn.text().count("- **Will be ") == loud == drawn.destroys
+    assert drawn.text().count("- **Will be ") == loud <= drawn.destroys
+    losses = sum(effect.is_destructive for effect in row.effects) if drawn.state != "in-sync" else 0
+    assert {text.count("- **Destructive effect:") for text in drawn.texts if "\n" in text} <= {losses}
 
 
 def test_a_drifted_row_and_rows_of_other_states() -> None:

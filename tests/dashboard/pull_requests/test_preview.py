@@ -12,6 +12,7 @@ from sluiceway.dashboard.pull_requests.attribution import BASE_FAILS_TOO, BASE_U
 from sluiceway.dashboard.pull_requests.handover import Forecast
 from sluiceway.dashboard.scan.shard_file import ShardFile, load_as
 from sluiceway.model.changes import Change, Diff, ShownValue
+from sluiceway.model.effects import Effect
 from sluiceway.model.facts import Facts
 from sluiceway.model.rows import Row
 from sluiceway.model.sealing import Seals
@@ -279,6 +280,26 @@ def test_changes_are_attributed_to_the_right_side(merged, base, own, anyway):
     ours, theirs = attribute(merged, base)
 
     assert (ours and (ours.changes, ours.notes), theirs and theirs.changes) == (own, anyway)
+
+
+HOOK, KEEP = Effect("run", type="hook", name="migrate"), Effect("keep-on-destroy", "shelf_item.db")
+
+
+@pytest.mark.parametrize(
+    ("merged", "base", "own", "anyway"),
+    [
+        (((), (KEEP,)), ((), ()), (KEEP,), None),
+        (((), (KEEP,)), ((), (KEEP,)), None, (KEEP,)),
+        (((DELETE,), (HOOK,)), ((DELETE,), (HOOK,)), None, (HOOK,)),
+        (((DELETE,), (HOOK,)), ((DELETE,), ()), (HOOK,), ()),
+        (((CREATE,), (HOOK, KEEP)), ((), (HOOK, KEEP)), (HOOK,), (KEEP,)),
+    ],
+)
+def test_effects_are_attributed_to_the_right_side(merged, base, own, anyway):
+    sides = [Row("web", "fake", "pending", changes=changes, effects=effects) for changes, effects in (merged, base)]
+    ours, theirs = attribute(*map(SidePreview, sides))
+
+    assert (ours and ours.effects, theirs and theirs.effects) == (own, anyway)
 
 
 @pytest.mark.parametrize("tools", [["fake"], ["fake", "pulumi"]])
