@@ -86,9 +86,18 @@ class Checkout:
         return filter_by_glob(glob, candidates)
 
     def list_own(self, stack: Stack) -> set[str]:
-        """Return the tracked files that a stack claims."""
-        claims = self._claims_by_stack.get(stack.id, ())
-        return {path for claim in claims for path in self.list_matching(claim.glob)}
+        """Return the tracked files that a stack claims.
+
+        A guess at a whole parent directory, as from ``cd ..``, takes no file that is unrelated or
+        belongs to another stack. Or else every commit would move the hash.
+        """
+        parent_globs = {(parent / "**").as_posix() for parent in Path(self.at(stack.path)).parents}
+        own: set[str] = set()
+        for claim in self._claims_by_stack.get(stack.id, ()):
+            paths = set(self.list_matching(claim.glob))
+            is_wide_guess = claim.is_loose and claim.glob in parent_globs
+            own |= paths - self.claimed - self.unrelated if is_wide_guess else paths
+        return own
 
     @cached_property
     def claimed(self) -> set[str]:

@@ -13,6 +13,7 @@ from sluiceway.adapters.opentofu.code.file_options import FILE_OPTIONS
 from sluiceway.adapters.opentofu.code.hcl import Block, Quoted
 from sluiceway.adapters.opentofu.code.modules import Module, list_file_names
 from sluiceway.adapters.opentofu.code.sources import find_possible_modules
+from sluiceway.model.globs import GuessedGlob
 from sluiceway.model.stacks import Stack
 
 # A path that starts with `..`, up to its first interpolation or wildcard.
@@ -26,12 +27,16 @@ _UPWARD_PATH = re.compile(
 def list_outside_inputs(stack: Stack, root: Path) -> tuple[str, ...]:
     """Return globs, relative to ``root``, of what the stack reads outside its directory."""
     root = root.absolute()
-    stack_directory = os.path.normpath(root / stack.path)
+    stack_directory = Path(os.path.normpath(root / stack.path))
 
     globs: set[str] = set()
     for path in set(_iter_inputs(stack, root)):
         for relative_path in _relative_to_root(path, root):
-            if not Path(os.path.normpath(root / relative_path)).is_relative_to(stack_directory):
+            target = Path(os.path.normpath(root / relative_path))
+            if target in stack_directory.parents:
+                # As in `cd ..`. If the stack owned all of it, no other stack would cover its files.
+                globs.update(map(GuessedGlob, _make_globs(path, relative_path)))
+            elif not target.is_relative_to(stack_directory):
                 globs.update(_make_globs(path, relative_path))
     return tuple(sorted(globs))
 
