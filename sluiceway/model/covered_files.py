@@ -28,6 +28,8 @@ class CoveredFiles:
     """Set if the plan does not state all that the deploy does."""
     uncommitted: tuple[str, ...] = ()
     """The covered files that are modified or untracked, relative to the root."""
+    untracked: tuple[str, ...] = ()
+    """Those of them that another checkout lacks."""
     passed_over: tuple[str, ...] = ()
     """The files that don't count because they need tracking, and git doesn't track them."""
     have_changed: Callable[[], bool] = field(default=lambda: False, repr=False, compare=False)

@@ -33,7 +33,13 @@ _ADDED_COMMANDS = (
 )
 """Globs for the command lines that a recording without a scenario digest may lack."""
 
-_RECENTLY_ADDED_COMMANDS = ("git * ls-files *", "sops decrypt *", "* state pull -no-color*")
+_RECENTLY_ADDED_COMMANDS = (
+    "git * ls-files *",
+    "sops decrypt *",
+    "* state pull -no-color*",
+    "pulumi preview --show-secrets *",
+    "pulumi stack export --show-secrets *",
+)
 """Globs for those that a recording with a scenario digest may lack too."""
 
 _ADDED_ATTEMPTS = (
@@ -116,7 +122,9 @@ def may_be_unused(invocation: Invocation) -> bool:
     """Check for a command that older releases ran, and that today few steps or none need."""
     argv = invocation.argv
     lists_some_files = argv[0] == "git" and "--recurse-submodules" in argv
-    return lists_some_files or argv == ("helm", "diff", "version")
+    # The state was decrypted for each use, and for stack references beside any new secret.
+    decrypts_state = argv[:4] == ("pulumi", "stack", "export", "--show-secrets")
+    return lists_some_files or decrypts_state or argv == ("helm", "diff", "version")
 
 
 def upgrade_stdout(invocation: Invocation, stdout: bytes) -> bytes:

@@ -16,12 +16,13 @@ import json
 import os
 import re
 import stat
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
+from copy import copy
 from functools import cache, cached_property
 from pathlib import Path
 
 from sluiceway.adapters.file_use import FileUse, Mention
-from sluiceway.adapters.input_files import walk_files
+from sluiceway.adapters.input_files import is_installed, walk_files
 from sluiceway.model.covered_files import CoveredFiles, PublicCode
 from sluiceway.model.effects import Effect
 from sluiceway.model.globs import glob_matches, list_fixed_segments
@@ -71,6 +72,7 @@ def cover_files(
         cache(lambda: _describe_public_code(selection)),
         effect=effect,
         uncommitted=tuple(selection.list_uncommitted()) if checkout.tracked.has_git else (),
+        untracked=tuple(selection.list_untracked()) if checkout.tracked.has_git else (),
         passed_over=tuple(sorted(selection.passed_over)),
         have_changed=selection.watch() if will_deploy else lambda: False,
     )
@@ -96,6 +98,8 @@ def _find_mentioned(mentions: Iterable[Mention]) -> Iterator[tuple[Path, Mention
 
 def _describe_public_code(selection: "_Selection") -> PublicCode:
     checkout, stack, use = selection.checkout, selection.stack, selection.use
+    # Parsed code counts by its digest even if it is modified, and var files count as sources.
+    selection = selection.without_exempt()
     sources = _Selection(checkout, stack, FileUse(exempt=use.exempt, fetched=use.fetched))
     if use.has_unnamed_sources:
         sources.add_scanned_files()
@@ -200,7 +204,9 @@ class _Selection:
         if checkout.tracked.list_within(name) or checkout.tracked.find_submodule(name):
             return
         other_stacks = {real_path(checkout.root / stack.path) for stack in checkout.stacks}
-        for file in self._walk(self._directory, other_stacks):
+        for file in self._walk(
+            self._directory, lambda child: child in other_stacks or is_installed(child)
+        ):
             is_artifact = _JOB_ARTIFACT.fullmatch(file.name) or _is_own_report(file)
             if not is_artifact and checkout.name(file) not in self._exempt:
                 self._add_file(file)
@@ -221,10 +227,12 @@ class _Selection:
         elif file not in self._untracked and os.path.isfile(file):
             self._untracked[file] = compute_blob_id(file)
 
-    def _walk(self, directory: Path, skipped: Collection[Path] = ()) -> Iterator[Path]:
+    def _walk(
+        self, directory: Path, skips: Callable[[Path], bool] = lambda _child: False
+    ) -> Iterator[Path]:
         """Yield the files below a directory, except those that tools write."""
         for file in walk_files(
-            directory, lambda child: child.name in TOOL_DIRECTORIES or child in skipped
+            directory, lambda child: child.name in TOOL_DIRECTORIES or skips(child)
         ):
             if not is_state_or_lock_file(file.name):
                 yield file
@@ -256,6 +264,14 @@ class _Selection:
         pairs += [(self._name_untracked(file), id_) for file, id_ in self._untracked.items()]
         return digest_ids(pairs) + self._digest_shared(())
 
+    def without_exempt(self) -> "_Selection":
+        selection, name = copy(self), self.checkout.name
+        selection._tracked = self._tracked - self._exempt  # noqa: SLF001 - the same class
+        selection._untracked = {  # noqa: SLF001
+            file: id_ for file, id_ in self._untracked.items() if name(file) not in self._exempt
+        }
+        return selection
+
     def digest_committed(self) -> str:
         """Digest only what a reader of the repo has anyway."""
         tracked = self.checkout.tracked
@@ -271,9 +287,12 @@ class _Selection:
 
     def list_uncommitted(self) -> list[str]:
         """Name the files that are modified or untracked, without a path of this machine."""
+        paths = [path for path in self.checkout.tracked.modified if self._covers(path)]
+        return sorted([*map(self._name_from_root, paths), *self.list_untracked()])
+
+    def list_untracked(self) -> list[str]:
         checkout, tracked = self.checkout, self.checkout.tracked
-        paths = [path for path in tracked.modified if self._covers(path)]
-        names = [self._name_from_root(path) for path in paths]
+        names = []
         for file in self._untracked:
             submodule = tracked.find_submodule(checkout.name(file))
             is_committed = submodule is not None and submodule not in tracked.modified

@@ -1,20 +1,8 @@
-"""Which files count as a stack's code, with the real git."""
+"""Walking and digesting a stack's files."""
 
 import os
-import subprocess
 
-import pytest
-
-from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.input_files import digest_files, list_tracked_files, walk_files
-from sluiceway.model.stacks import Stack
-from sluiceway.processes import Outcome
-
-
-class DirectRunner:
-    def run(self, command):
-        process = subprocess.run(command.argv, cwd=command.cwd, capture_output=True, check=False)
-        return Outcome("exited", process.returncode, process.stdout)
+from sluiceway.adapters.input_files import digest_files, walk_files
 
 
 def write(root, files):
@@ -23,33 +11,11 @@ def write(root, files):
         (root / name).write_text(text)
 
 
-def git(root, *arguments):
-    subprocess.run(["git", *arguments], cwd=root, check=True, capture_output=True)  # noqa: S607
-
-
-@pytest.fixture
-def place(tmp_path):
-    write(tmp_path, {"app [1]/main.tf": "a", "app [1]/sub/ü.txt": "b", "shared/policy.json": "c", "other/x": "d"})
-    return Workplace(Stack(id="app", path="app [1]", tool="opentofu"), tmp_path.resolve(), DirectRunner(), tmp_path)
-
-
-def test_tracked_files_are_unknown_outside_a_checkout(place):
-    assert list_tracked_files(place, [place.directory]) is None
-
-
-def test_tracked_files_include_a_linked_directory_and_no_stray_file(place):
-    (place.directory / "link").symlink_to("../shared")
-    git(place.root, "init")
-    git(place.root, "add", ".")
-    write(place.root, {"app [1]/report.json": "{}"})
-    names = {os.path.relpath(file, place.root) for file in list_tracked_files(place, [place.directory])}
-    assert names == {"app [1]/main.tf", "app [1]/sub/ü.txt", "app [1]/link", "shared/policy.json"}
-
-
-def test_a_walk_follows_links_and_survives_a_loop(place):
-    (place.directory / "link").symlink_to("../shared")
-    (place.directory / "sub" / "loop").symlink_to("..")
-    names = [os.path.relpath(file, place.directory) for file in walk_files(place.directory)]
+def test_a_walk_follows_links_and_survives_a_loop(tmp_path):
+    write(tmp_path, {"app/main.tf": "a", "app/sub/ü.txt": "b", "shared/policy.json": "c", "other/x": "d"})
+    (tmp_path / "app/link").symlink_to("../shared")
+    (tmp_path / "app/sub/loop").symlink_to("..")
+    names = [os.path.relpath(file, tmp_path / "app") for file in walk_files(tmp_path / "app")]
     assert names == ["main.tf", "link/policy.json", "sub/ü.txt"]
 
 

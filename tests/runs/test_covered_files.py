@@ -334,3 +334,26 @@ class TestWithoutKey:
 
         [code] = results
         assert code.left_out == ("$PASSWORD", "app/run.sh", "app/x.local")
+
+    def test_parsed_code_counts_alike_before_and_after_its_commit(self, root):
+        write(root, "app/main.tf")
+        modified = cover(root, paths=[root / "app/main.tf"]).read_public_code()
+        commit(root)
+
+        assert cover(root, paths=[root / "app/main.tf"]).read_public_code() == modified
+
+
+def test_only_files_that_another_checkout_lacks_are_untracked(root):
+    write(root, "app/run.sh")
+    write(root, "app/x.local")
+
+    assert cover(root, command="sh run.sh x.local").untracked == ("app/x.local",)
+
+
+def test_installed_packages_do_not_count_without_git(root):
+    shutil.rmtree(root / ".git")
+    before = cover(root, command="true")
+    for name in ("app/node_modules/a/index.js", "app/venv/pyvenv.cfg"):
+        write(root, name)
+
+    assert cover(root, command="true").digest == before.digest

@@ -27,6 +27,8 @@ from sluiceway.adapters.pulumi.output.properties import has_unknown
 from sluiceway.adapters.pulumi.output.resource_options import TRIGGER, ResourceOptions
 from sluiceway.adapters.pulumi.output.secrets import Secrets
 from sluiceway.model.changes import Change, Op, Tracking
+from sluiceway.model.effects import Effect
+from sluiceway.model.notes import REPEATS_EFFECT, Note
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.paths import Path, write_path
 from sluiceway.model.text import join_names
@@ -52,8 +54,9 @@ _WAS_NOT_READY = "did not become ready in an earlier deploy"
 _STATE_ONLY = "only the state changes"
 _HAS_UNKNOWNS = "some values are known only when deployed"
 _MAY_BE_UNCHANGED = f"{_HAS_UNKNOWNS}, and it may turn out unchanged"
-_RUNS_HOOKS = "the deploy runs its hooks ({})"
-_RUNS_DYNAMIC_PROVIDER = "the deploy runs the code of its dynamic provider"
+_RUNS = "the deploy runs"
+_RUNS_HOOKS = f"{_RUNS} its hooks ({{}})"
+_RUNS_DYNAMIC_PROVIDER = f"{_RUNS} the code of its dynamic provider"
 
 _NOTE_BY_REMARK = {DELETED_FIRST: "deleted before it is recreated"}
 
@@ -67,9 +70,15 @@ class PlannedChange:
     change: Change
     step: Step = field(repr=False)
     remarks: tuple[str, ...] = ()
-    runs_code: bool = False
-    """Whether deploying it runs the project's own hook, dynamic provider or plugin."""
     keys: Sequence[ChangedKey] = ()
+    runs: tuple[Effect, ...] = ()
+    """The project's own hooks, dynamic providers and plugins that deploying it runs."""
+
+    @property
+    def runs_locally(self) -> bool:
+        """Whether code or a command runs, which can read any file of the checkout."""
+        is_written = self.step.op != "same" and self.change.op != "none"
+        return bool(self.runs) or (is_written and self.change.type.startswith("command:"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -162,7 +171,8 @@ def describe_remarks(changes: Iterable[PlannedChange]) -> Iterator[str]:
 
     for remark in sorted(names_by_remark):
         names = join_names(sorted_unique(names_by_remark[remark]), _MAX_NAMES_IN_NOTE)
-        yield f"{names}: {_NOTE_BY_REMARK.get(remark, remark)}"
+        note = f"{names}: {_NOTE_BY_REMARK.get(remark, remark)}"
+        yield Note(note, REPEATS_EFFECT) if remark.startswith(_RUNS) else note
 
 
 def _find_secret_paths_before_refresh(steps: Sequence[Step]) -> dict[str, set[Path]]:
@@ -319,15 +329,19 @@ def _remarks_on_unknowns(step: Step) -> tuple[str, ...]:
 
 def _add_code_remarks(planned: PlannedChange, hidden: HiddenChanges) -> PlannedChange:
     """Record which of the project's own code runs when this change is deployed."""
-    step = planned.step
+    step, change = planned.step, planned.change
+    run = Effect("run", change.address, change.type, event=change.op)
     remarks = []
-    if hooks := hidden.options.find_hooks(step, planned.change.op):
-        remarks.append(_RUNS_HOOKS.format(", ".join(hooks)))
+    hooks = hidden.options.find_hooks(step, change.op)
+    runs = [replace(run, name=f"hook {name}", event=kind) for kind, name in hooks]
+    if hooks:
+        remarks.append(_RUNS_HOOKS.format(", ".join(sorted({kind for kind, _ in hooks}))))
 
     calls_provider = step.op not in ("same", "read") and not step.is_component
     input_names = {*as_mapping(step.old.get("inputs")), *as_mapping(step.new.get("inputs"))}
     if calls_provider and DYNAMIC_PROVIDER_INPUT in input_names:
         remarks.append(_RUNS_DYNAMIC_PROVIDER)
-
-    runs_code = bool(remarks) or (calls_provider and hidden.has_local_plugins)
-    return replace(planned, remarks=(*planned.remarks, *remarks), runs_code=runs_code)
+        runs.append(replace(run, name="dynamic provider"))
+    elif calls_provider and hidden.has_local_plugins:
+        runs.append(replace(run, name="local plugin"))
+    return replace(planned, remarks=(*planned.remarks, *remarks), runs=tuple(runs))

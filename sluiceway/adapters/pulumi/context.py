@@ -1,15 +1,18 @@
 """The project, config and state of a stack, which all of its previews share."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
+from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.json_trees import as_mapping
+from sluiceway.adapters.pulumi import commands
 from sluiceway.adapters.pulumi.output.state import Config, State
 from sluiceway.adapters.pulumi.project.project_file import (
     Project,
     read_bytes_or_empty,
     read_settings,
 )
+from sluiceway.processes import Outcome
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,6 +25,14 @@ class StackContext:
     stack_file: Path
     config_file: Path | None = None
     """The private copy of ``stack_file``, if it has no key or the stack has ``set``."""
+    _decrypted_exports: list[Outcome] = field(default_factory=list, repr=False)
+
+    def export_decrypted(self, workplace: Workplace) -> Outcome:
+        """Print the state with its secrets, unless an earlier preview has done that."""
+        if not self._decrypted_exports:
+            outcome = workplace.runner.run(commands.export(workplace, decrypted=True))
+            self._decrypted_exports.append(outcome)
+        return self._decrypted_exports[0]
 
     def find_config_keys_in_files(self) -> set[str]:
         """Return the config keys of the files and of ``set``, and not of an ESC environment."""

@@ -105,7 +105,7 @@ def _check_nothing_changed(workplace: Workplace, plan: PreviewPlan) -> None:
     if plan.file and file_sha256(plan.file) != plan.file_digest:
         raise StepFailed(Failure(PLAN_CHANGED, moved=True))
     # The deploy runs the program again, and the plan doesn't constrain unknown values.
-    if plan.coverage.have_files_changed(plan.context):
+    if plan.coverage.has_code_changed():
         raise StepFailed(Failure(FILES_CHANGED, moved=True))
 
 

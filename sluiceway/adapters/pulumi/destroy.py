@@ -19,6 +19,7 @@ from sluiceway.adapters.pulumi.changes import (
     plan_changes,
 )
 from sluiceway.adapters.pulumi.context import StackContext
+from sluiceway.adapters.pulumi.effects import list_effects
 from sluiceway.adapters.pulumi.errors import run_or_fail
 from sluiceway.adapters.pulumi.neighbours import check_nothing_is_shared
 from sluiceway.adapters.pulumi.output.events import EventStream, Step, resource_type
@@ -39,7 +40,7 @@ from sluiceway.adapters.pulumi.preview import (
     make_config_file,
     read_usable_project,
 )
-from sluiceway.adapters.pulumi.seal.approval import Sealer
+from sluiceway.adapters.pulumi.seal.approval import Coverage, Sealer
 from sluiceway.adapters.pulumi.seal.random_names import RandomNames
 from sluiceway.model.changes import sort_changes
 from sluiceway.model.order import sorted_unique
@@ -62,6 +63,9 @@ def preview_destroy(workplace: Workplace, *, keep: bool) -> StackPreview:
         changes = [replace(change, sides=()) for change in changes]
 
     sealer = Sealer(workplace, context, PlannedValues(), options, RandomNames())
+    coverage = (
+        sealer.cover(planned_changes, stream, is_held_to_plan=True) if changes else Coverage()
+    )
     plan = PreviewPlan(
         context=context,
         file=None,
@@ -69,7 +73,8 @@ def preview_destroy(workplace: Workplace, *, keep: bool) -> StackPreview:
         refreshed=False,
         planned_changes=tuple(planned_changes),
         changes=sort_changes(changes),
-        coverage=sealer.cover(planned_changes, stream, is_open_ended=False),
+        effects=tuple(list_effects(planned_changes, context.state)),
+        coverage=coverage,
         secrets=Secrets(()),
         has_options=True,
         changed_outputs=sorted_unique(find_stack_outputs(resources)),

@@ -12,6 +12,7 @@ from sluiceway.adapters.pulumi.changed_keys import add_changed_keys, find_change
 from sluiceway.adapters.pulumi.changes import make_change
 from sluiceway.adapters.pulumi.edits import pair_list_items
 from sluiceway.adapters.pulumi.facts import build_facts
+from sluiceway.adapters.pulumi.old_values import read_drifted_values
 from sluiceway.adapters.pulumi.output.events import Step
 from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
 from sluiceway.adapters.pulumi.output.secrets import Secrets
@@ -48,10 +49,11 @@ def check_drift(workplace: Workplace, preview: StackPreview) -> DriftFound | Can
     drift = [_describe_drift(step, refresh.secrets) for step in refresh.drifted_steps.values()]
     repair_preview = _preview_repair(workplace, preview, drift)
     repair_plan = repair_preview.details
+    drift = list(_add_old_values(drift, refresh, repair_plan))
     if workplace.wants_values:
         drift = list(_add_sides(drift, refresh, repair_plan))
     if workplace.wants_facts:
-        facts = build_facts(repair_plan, overwritten=refresh.drifted_steps)
+        facts = build_facts(repair_plan, overwritten=())
         repair_preview = replace(repair_preview, facts=facts)
 
     notes = (_ALL_GONE_NOTE,) if refresh.are_all_gone else ()
@@ -64,6 +66,26 @@ def _describe_drift(step: Step, secrets: Secrets) -> Change:
     keys = find_changed_properties(step, secrets)
     change = add_changed_keys(make_change(step.urn, "update"), keys)
     return pair_list_items(change, step, keys, secrets)
+
+
+def _add_old_values(
+    drift: Sequence[Change], refresh: Refresh, repair: PreviewPlan
+) -> Iterator[Change]:
+    """Add what the repair replaces. The row leaves out a change that only undoes the drift."""
+    repair_changes = {
+        change.previous_address or change.address: change for change in repair.changes
+    }
+    for change in drift:
+        repair_change = repair_changes.get(change.address)
+        if repair_change is None or "delete" in (change.op, repair_change.op):
+            yield change
+            continue
+        # An update may send the whole object, and so undo more than it names.
+        step = refresh.drifted_steps[change.address]
+        keys = find_changed_properties(step, refresh.secrets)
+        unnamed_keys = [key for key in keys if key.text not in repair_change.changed_keys]
+        old_values = (*repair_change.old_values, *read_drifted_values(step, unnamed_keys))
+        yield replace(change, old_values=old_values)
 
 
 def _add_sides(drift: Sequence[Change], refresh: Refresh, repair: PreviewPlan) -> Iterator[Change]:
@@ -99,6 +121,14 @@ def _preview_repair(
     for change in repair_plan.changes:
         if change.op != undo_ops.get(change.address):
             changes_by_address[change.address] = change
+
+    # The row has these as its drift.
+    effects = [
+        effect
+        for effect in repair_plan.effects
+        if effect.kind not in ("overwrite", "recreate") or effect.address not in undo_ops
+    ]
+    repair_plan = replace(repair_plan, effects=tuple(effects))
 
     sealed_values = dict(repair_plan.coverage.sealed_values)
     for address, value in first_plan.coverage.sealed_values.items():

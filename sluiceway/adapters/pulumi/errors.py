@@ -16,6 +16,7 @@ from sluiceway.adapters.exits import abnormal_end_reason, exit_code_reason, succ
 from sluiceway.adapters.json_trees import Tree, as_mapping
 from sluiceway.adapters.known_errors import ErrorTables
 from sluiceway.adapters.pulumi import commands
+from sluiceway.adapters.pulumi.context import StackContext
 from sluiceway.adapters.pulumi.output.events import Diagnostic, EventStream
 from sluiceway.adapters.pulumi.output.secrets import Secrets
 from sluiceway.adapters.pulumi.output.state import parse_resources, parse_state_secrets
@@ -63,11 +64,17 @@ def fetch_resources(workplace: Workplace, export_command: Command) -> list[Tree]
         raise
 
 
-def mask_state_secrets(workplace: Workplace, secrets: Secrets) -> list[str] | None:
-    """Mask and return the state's secrets, such as generated passwords. None means unreadable."""
+def mask_state_secrets(
+    workplace: Workplace, secrets: Secrets, context: StackContext | None = None
+) -> list[str] | None:
+    """Mask and return the state's secrets, such as generated passwords. None means unreadable.
+
+    With a preview's ``context``, the state may be one that was read earlier.
+    """
     if not secrets.has_marks:
         return []
-    outcome = workplace.runner.run(commands.export(workplace, decrypted=True))
+    command = commands.export(workplace, decrypted=True)
+    outcome = context.export_decrypted(workplace) if context else workplace.runner.run(command)
     try:
         state_secrets = list(parse_state_secrets(outcome.stdout))
     except UnreadableOutput:
@@ -76,7 +83,9 @@ def mask_state_secrets(workplace: Workplace, secrets: Secrets) -> list[str] | No
     return state_secrets if succeeded(outcome) else None
 
 
-def relay_diagnostics(workplace: Workplace, stream: EventStream, secrets: Secrets) -> None:
+def relay_diagnostics(
+    workplace: Workplace, stream: EventStream, secrets: Secrets, context: StackContext | None = None
+) -> None:
     workplace.conceal(secrets.unmarked_copies)
 
     # A violated plan quotes both values, secret or not, and the program may echo them line by
@@ -84,7 +93,7 @@ def relay_diagnostics(workplace: Workplace, stream: EventStream, secrets: Secret
     if violations := _describe_plan_violations(stream):
         workplace.relay("\n".join(dict.fromkeys(violations)))
         return
-    if stream.diagnostics and mask_state_secrets(workplace, secrets) is None:
+    if stream.diagnostics and mask_state_secrets(workplace, secrets, context) is None:
         workplace.relay(MESSAGES_WITHHELD)
         return
     for diagnostic in stream.diagnostics:

@@ -16,7 +16,6 @@ from sluiceway.adapters.pulumi.output.planned_values import PlannedValues
 from sluiceway.adapters.pulumi.output.properties import find_secret_paths, has_unknown
 from sluiceway.adapters.pulumi.output.state import find_seal_key, find_stack_outputs, is_deployed
 from sluiceway.adapters.pulumi.project.project_file import Project, read_project, read_settings
-from sluiceway.adapters.pulumi.seal.source_files import list_yaml_programs
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.settings import Output, Outputs
@@ -85,7 +84,7 @@ def _list_declared_outputs(project: Project | None) -> frozenset[str] | None:
         return None
 
     names: set[str] = set()
-    for file in list_yaml_programs(project):
+    for file in project.yaml_programs:
         for key, section in read_settings(file).items():
             if key.lower() == "outputs":
                 names.update(as_mapping(section))

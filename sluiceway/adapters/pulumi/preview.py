@@ -24,7 +24,9 @@ from sluiceway.adapters.pulumi.changes import (
 )
 from sluiceway.adapters.pulumi.context import StackContext
 from sluiceway.adapters.pulumi.edits import classify_unknown_keys, pair_list_items
+from sluiceway.adapters.pulumi.effects import list_effects
 from sluiceway.adapters.pulumi.errors import MESSAGES_WITHHELD, explain_failure, relay_diagnostics
+from sluiceway.adapters.pulumi.old_values import OldValueReader
 from sluiceway.adapters.pulumi.output.events import (
     PROVIDER_TYPE_PREFIX,
     EventStream,
@@ -45,6 +47,7 @@ from sluiceway.adapters.pulumi.seal.random_names import find_random_names
 from sluiceway.adapters.pulumi.settings import write_config_file
 from sluiceway.adapters.pulumi.sides import SideBuilder, collect_inputs
 from sluiceway.model.changes import Change, Diff, sort_changes
+from sluiceway.model.effects import Effect
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.reasons import Reason
 from sluiceway.model.sealing import Seals
@@ -73,6 +76,7 @@ class PreviewPlan:
     refreshed: bool
     planned_changes: tuple[PlannedChange, ...] = field(repr=False)
     changes: tuple[Change, ...]
+    effects: tuple[Effect, ...]
     coverage: Coverage = field(repr=False)
     secrets: Secrets = field(repr=False)
     has_options: bool
@@ -180,13 +184,16 @@ def build_preview(
     if seal_key:
         notes += plan.coverage.notes
 
-    lacks_key = bool(sealed_values) and not seal_key
+    seals = Seals.keyed(seal_key, sealed_values)
+    if sealed_values and not seal_key:
+        seals = Seals(None, _NO_SEAL_KEY, uncovered=plan.coverage.uncovered)
     return StackPreview(
-        Diff(workplace.stack.id, changes),
+        Diff(workplace.stack.id, changes, effects=plan.effects),
         notes=tuple(notes),
         plan=plan if keep else None,
         shape=tuple(f"{change.op} {change.address}" for change in plan.changes),
-        seals=Seals(None, _NO_SEAL_KEY) if lacks_key else Seals.keyed(seal_key, sealed_values),
+        seals=seals,
+        files=plan.coverage.files,
         footprint=state.footprint,
         inputs=plan.inputs,
         changed_outputs=plan.changed_outputs,
@@ -223,7 +230,7 @@ def read_events(
     workplace: Workplace,
     command: Command,
     outcome: Outcome,
-    config: Config,
+    context: StackContext,
     earlier_steps: Sequence[Step] = (),
 ) -> tuple[EventStream, Secrets]:
     """Parse a command's events and log its messages. Raise ``StepFailed`` if it failed.
@@ -232,8 +239,8 @@ def read_events(
     """
     events = Printout.split(outcome.stdout).events
     stream = EventStream.parse(events, f"stdout of pulumi {command.argv[1]}")
-    secrets = Secrets((*earlier_steps, *stream.begun, *stream.finished), config.secrets)
-    relay_diagnostics(workplace, stream, secrets)
+    secrets = Secrets((*earlier_steps, *stream.begun, *stream.finished), context.config.secrets)
+    relay_diagnostics(workplace, stream, secrets, context)
     if not succeeded(outcome):
         raise StepFailed(explain_failure(workplace, command, outcome, stream.diagnostics))
     stream.check_complete()
@@ -311,7 +318,7 @@ def _read_plan(
 ) -> PreviewPlan:
     """Turn the output of a preview into changes, and work out what an approval of them covers."""
     command = request.command(workplace, context.config_file)
-    stream, secrets = read_events(workplace, command, outcome, context.config)
+    stream, secrets = read_events(workplace, command, outcome, context)
     printout = Printout.split(outcome.stdout)
     root = stream.root
     stack_file = context.config_file or context.stack_file
@@ -338,14 +345,17 @@ def _read_plan(
     file_digest = file_sha256(plan_file) if plan_file else ""
 
     side_builder = SideBuilder(secrets, options, random_names)
+    old_values = OldValueReader(workplace, context, stream.finished, options)
     changes = []
+    effects = []
     for planned in planned_changes:
         change, step, keys = planned.change, planned.step, planned.keys
         change = add_shown_values(change, step, secrets, workplace.shows, random_names.occur_in)
         change = pair_list_items(classify_unknown_keys(change, step, keys), step, keys, secrets)
         if workplace.wants_values:
             change = replace(change, sides=side_builder.for_change(planned))
-        changes.append(change)
+        changes.append(replace(change, old_values=old_values.read(change, step, keys)))
+        effects += old_values.find_undone(change, step, keys)
 
     # If no object changes, an output that the preview doesn't know stays as it is.
     secret_outputs = hidden_changes.secret_outputs
@@ -353,8 +363,17 @@ def _read_plan(
     inputs = (
         collect_inputs(context.config, planned_changes, values) if workplace.wants_values else ()
     )
-    sealer = Sealer(workplace, context, values, options, random_names)
-    is_open_ended = plan_file is None or not request.with_options
+    coverage = Coverage()
+    if changes or request.refresh:
+        effects += list_effects(
+            planned_changes,
+            context.state,
+            has_plan=plan_file is not None,
+            has_options=request.with_options,
+        )
+        sealer = Sealer(workplace, context, values, options, random_names)
+        is_held_to_plan = plan_file is not None and request.with_options
+        coverage = sealer.cover(planned_changes, stream, is_held_to_plan=is_held_to_plan)
     return PreviewPlan(
         context=context,
         file=plan_file,
@@ -362,7 +381,8 @@ def _read_plan(
         refreshed=request.refresh,
         planned_changes=tuple(planned_changes),
         changes=sort_changes(changes),
-        coverage=sealer.cover(planned_changes, stream, is_open_ended=is_open_ended),
+        effects=tuple(effects),
+        coverage=coverage,
         secrets=secrets,
         has_options=request.with_options,
         changed_outputs=changed_outputs,

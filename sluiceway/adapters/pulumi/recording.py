@@ -33,6 +33,4 @@ RULES = RecordingRules(
             group=r'"urn":"((?:[^"\\]|\\.)*)"|"severity":"((?!debug)[^"]+)"',
         ),
     ],
-    # The directories that a program names are listed in any order.
-    unordered_commands=[r"^git .* ls-files "],
 )

@@ -25,7 +25,7 @@ def run_refresh(workplace: Workplace, plan: PreviewPlan) -> Refresh:
     outcome = workplace.runner.run(command)
     # A refresh doesn't run the program, which may mark a value that the state has in clear text.
     stream, secrets = read_events(
-        workplace, command, outcome, plan.context.config, plan.secrets.steps_with_secrets
+        workplace, command, outcome, plan.context, plan.secrets.steps_with_secrets
     )
     last_steps = {step.key: step for step in stream.finished if not step.old.get("external")}
 

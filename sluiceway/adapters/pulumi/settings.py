@@ -26,7 +26,6 @@ from sluiceway.adapters.pulumi.project.project_file import (
     read_project,
 )
 from sluiceway.adapters.pulumi.project.stack_file import has_key, is_self_managed
-from sluiceway.adapters.pulumi.seal.source_files import list_yaml_programs
 from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 
@@ -110,7 +109,7 @@ def _decodes_strings(project: Project, key: str) -> bool:
     if project.runtime != "yaml" or not key.startswith(f"{project_name}:"):
         return False
 
-    for program in map(_read_with_types, list_yaml_programs(project)):
+    for program in map(_read_with_types, project.yaml_programs):
         for section in ("config", "configuration"):
             for name, declaration in as_mapping(program.get(section)).items():
                 if full_config_key(str(name), project_name) == key:

@@ -106,8 +106,8 @@ class SideBuilder:
                 yield FieldSides(("outputs", *path), old, new, key=str(path[0]))
 
     def _for_setting(self, step: Step, name: str) -> FieldSides:
-        old = _read_setting(name, step.old, self._options.stored(step))
-        new = _read_setting(name, step.new, self._options.declared(step))
+        old = read_setting(name, step.old, self._options.stored(step))
+        new = read_setting(name, step.new, self._options.declared(step))
         convert = _Converter(self._secrets, self._random_names, ()).convert
         return FieldSides((name,), convert(old), convert(new))
 
@@ -231,7 +231,7 @@ def _get_side(tree: Any, path: Path) -> Any:
     return tree
 
 
-def _read_setting(name: str, state: Tree, options: Tree) -> Any:
+def read_setting(name: str, state: Tree, options: Tree) -> Any:
     if name in ("protect", "retainOnDelete"):
         return bool(state.get(name))
     if name == "provider":

@@ -22,7 +22,9 @@ _SECRETS_UNREADABLE = Reason(
 
 def show_diff(workplace: Workplace) -> ToolDiff:
     with make_plan(workplace, workplace.private / "plan") as plan:
-        state_secrets = mask_state_secrets(workplace, plan.secrets) if plan.changes else []
+        state_secrets = (
+            mask_state_secrets(workplace, plan.secrets, plan.context) if plan.changes else []
+        )
     if state_secrets is None:
         raise StepFailed(_SECRETS_UNREADABLE)
     workplace.conceal(list(plan.secrets.find_diff_fragments(state_secrets)))

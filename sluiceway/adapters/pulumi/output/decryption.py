@@ -44,7 +44,7 @@ def decrypt_plan_values(
             id(secret): as_string(get_child(entries.get(key), "value"))
             for key, secret in secrets_by_key.items()
         }
-        return {urn: _reveal(values, plaintexts) for urn, values in values_by_urn.items()}
+        return {urn: reveal(values, plaintexts) for urn, values in values_by_urn.items()}
     except UnreadableOutput:
         return dict(values_by_urn)
 
@@ -57,7 +57,7 @@ def fetch_stack_outputs(workplace: Workplace, stack_name: str) -> Tree | None:
     try:
         resources = parse_resources(outcome.stdout)
         stored = find_stack_outputs(resources)
-        outputs: Tree = _reveal(stored, {})
+        outputs: Tree = reveal(stored, {})
     except UnreadableOutput:
         return None
     # With a wrong passphrase, Pulumi 3.229 succeeds and prints null for every secret.
@@ -81,7 +81,7 @@ def _run_config(workplace: Workplace, stack_file: Path, secrets: Mapping[str, Tr
         file.unlink()
 
 
-def _reveal(node: Any, plaintexts: Mapping[int, str] | None) -> Any:
+def reveal(node: Any, plaintexts: Mapping[int, str] | None) -> Any:
     """Replace each secret with its value.
 
     ``plaintexts`` maps the ``id()`` of a secret's node to its JSON. It is None inside a secret,
@@ -90,9 +90,9 @@ def _reveal(node: Any, plaintexts: Mapping[int, str] | None) -> Any:
     if is_secret(node):
         decrypted = node.get("ciphertext") if plaintexts is None else plaintexts.get(id(node))
         plaintext = as_string(node.get("plaintext")) or as_string(decrypted)
-        return _reveal(load_value(plaintext), None) if plaintext else node
+        return reveal(load_value(plaintext), None) if plaintext else node
     if isinstance(node, dict):
-        return {key: _reveal(value, plaintexts) for key, value in node.items()}
+        return {key: reveal(value, plaintexts) for key, value in node.items()}
     if isinstance(node, list):
-        return [_reveal(value, plaintexts) for value in node]
+        return [reveal(value, plaintexts) for value in node]
     return node

@@ -110,14 +110,17 @@ class ResourceOptions:
             else:
                 yield OptionChange(name, "change", forces_replace=name == TRIGGER)
 
-    def find_hooks(self, step: Step, op: str) -> list[str]:
-        """Return the kinds of hook that ``op`` may run. An unknown kind is assumed to run."""
+    def find_hooks(self, step: Step, op: str) -> list[tuple[str, str]]:
+        """Return the kind and name of each hook that ``op`` may run, which an unknown kind does."""
         if step.op in ("same", "read"):
             return []
-        kinds = {*self.stored(step).get("hooks", ()), *self.declared(step).get("hooks", ())}
-        unrelated_suffixes = _UNRELATED_HOOK_SUFFIXES.get(op, ())
-        related_kinds = [kind for kind in kinds if not kind.endswith(unrelated_suffixes)]
-        return sorted(kind[:1].lower() + kind[1:] for kind in related_kinds)
+        hooks: set[tuple[str, str]] = set()
+        for options in (self.stored(step), self.declared(step)):
+            for kind, names in options.get("hooks", {}).items():
+                if not kind.endswith(_UNRELATED_HOOK_SUFFIXES.get(op, ())):
+                    event = kind[:1].lower() + kind[1:]
+                    hooks.update((event, as_string(name)) for name in as_list(names) or [""])
+        return sorted(hooks)
 
     def has_hidden_trigger(self, step: Step) -> bool:
         """Check whether the resource's replacement trigger is secret or not known yet."""

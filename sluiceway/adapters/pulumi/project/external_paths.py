@@ -32,19 +32,23 @@ def find_external_globs(stack: Stack, root: Path) -> tuple[str, ...]:
     if project is None:
         return ()
 
-    declared_paths = _find_declared_paths(project, root)
     globs = {display_path(project.stack_file(stack.name or ""), root)}
-    for declared_path in declared_paths:
+    for declared_path in _find_declared_paths(project, root):
         globs |= {"**"} if declared_path == "." else {declared_path, f"{declared_path}/**"}
 
-    search_paths = [project.file.parent, *(root / path for path in sorted(declared_paths))]
-    mentioned_paths = _find_mentioned_paths(search_paths, find_checkout_top(root))
-    mentioned_paths.discard(_normalise(project.stack_directory))
-    for mentioned_path in mentioned_paths:
+    for mentioned_path in find_external_paths(project, root):
         name = display_path(mentioned_path, root)
         globs |= {GuessedGlob(name), GuessedGlob(f"{name}/**")}
 
     return tuple(sorted(glob for glob in globs if _is_outside_stack(glob, stack)))
+
+
+def find_external_paths(project: Project, root: Path) -> set[Path]:
+    """Return the paths outside of the project that its sources name."""
+    declared_paths = sorted(_find_declared_paths(project, root))
+    search_paths = [project.file.parent, *(root / path for path in declared_paths)]
+    mentioned_paths = _find_mentioned_paths(search_paths, find_checkout_top(root))
+    return mentioned_paths - {_normalise(project.stack_directory)}
 
 
 def _find_declared_paths(project: Project, root: Path) -> set[str]:

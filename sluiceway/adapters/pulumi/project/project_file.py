@@ -14,7 +14,7 @@ from typing import Any
 
 import yaml
 
-from sluiceway.repo_files import FileTooLarge, read_file
+from sluiceway.repo_files import FileTooLarge, read_file, real_path
 from sluiceway.yaml_errors import explain_yaml_error
 
 PROJECT_FILES = ("Pulumi.json", "Pulumi.yaml", "Pulumi.yml")
@@ -72,6 +72,13 @@ class Project:
         """Where the program runs. ``main`` names this directory or a file in it."""
         main = self.file.parent / self.setting("main")
         return main if os.path.isdir(main) else main.parent  # noqa: PTH112 - see is_file
+
+    @property
+    def yaml_programs(self) -> list[Path]:
+        """The project file, and the other files that Pulumi may read a YAML program from."""
+        names = ("Main.json", "Main.yaml", "Pulumi.yaml") if self.runtime == "yaml" else ()
+        candidates = (self.file, *(self.program_directory / name for name in names))
+        return [real_path(file) for file in candidates if is_file(file)]
 
     @property
     def plugin_paths(self) -> list[Path]:

@@ -20,11 +20,12 @@ from sluiceway.model.reasons import Reason
 from sluiceway.model.stacks import Stack
 
 _KEY_SETTINGS = ("encryptionsalt", "encryptedkey")
+ENCRYPTION_SETTINGS = ("secretsprovider", *_KEY_SETTINGS)
 
 
 def read_encryption_settings(stack_file: Path) -> dict[str, str]:
     settings = read_settings(stack_file)
-    values = {name: as_string(settings.get(name)) for name in ("secretsprovider", *_KEY_SETTINGS)}
+    values = {name: as_string(settings.get(name)) for name in ENCRYPTION_SETTINGS}
     return {name: value for name, value in values.items() if value}
 
 

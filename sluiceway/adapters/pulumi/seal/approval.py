@@ -1,20 +1,17 @@
-"""Builds the strings that are sealed for a row: its inputs and options, the config, and its files.
+"""Builds the strings that are sealed for a row: its inputs and options, the config, and its code.
 
 Two previews of the same code must give the same strings, even in different checkouts. So anything
 that varies between them is removed first. The strings contain values, and only their keyed digests
 leave the process.
 """
 
-import os
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from sluiceway.adapters.base import Workplace
-from sluiceway.adapters.errors import UnreadableOutput
-from sluiceway.adapters.input_files import digest_files
 from sluiceway.adapters.json_trees import as_mapping, as_string, canonical_string, get_child
 from sluiceway.adapters.pulumi.changes import DYNAMIC_PROVIDER_INPUT, PlannedChange
 from sluiceway.adapters.pulumi.context import StackContext
@@ -22,27 +19,18 @@ from sluiceway.adapters.pulumi.output.decryption import fetch_stack_outputs
 from sluiceway.adapters.pulumi.output.events import (
     EventStream,
     Step,
-    is_provider,
     resource_name,
     resource_type,
 )
-from sluiceway.adapters.pulumi.output.planned_values import PlannedValues, printed_values
-from sluiceway.adapters.pulumi.output.properties import (
-    SIGNATURE,
-    has_secret,
-    is_secret,
-    load_value,
-    plain_strings,
-)
+from sluiceway.adapters.pulumi.output.planned_values import PlannedValues
+from sluiceway.adapters.pulumi.output.properties import SIGNATURE, has_secret, is_secret
 from sluiceway.adapters.pulumi.output.resource_options import ResourceOptions
+from sluiceway.adapters.pulumi.project.project_file import read_bytes_or_empty, read_settings
+from sluiceway.adapters.pulumi.seal.files import describe_file_use
 from sluiceway.adapters.pulumi.seal.gaps import PreviewGaps, find_gaps
-from sluiceway.adapters.pulumi.seal.path_mentions import calls_provider_functions
+from sluiceway.adapters.pulumi.seal.program import Program
 from sluiceway.adapters.pulumi.seal.random_names import RandomNames
-from sluiceway.adapters.pulumi.seal.source_files import (
-    FileCollector,
-    SourceFiles,
-    parse_yaml_programs,
-)
+from sluiceway.model.covered_files import CoveredFiles
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.text import join_names
 
@@ -57,14 +45,11 @@ class Coverage:
     sealed_values: Mapping[str, str] = field(default_factory=dict, repr=False)
     """The string to seal for each change, by its address."""
     notes: tuple[str, ...] = ()
-    files: SourceFiles | None = field(default=None, repr=False)
-    files_digest: str = field(default="", repr=False)
-    """A digest of ``files`` and of the stack file at the time of the preview."""
-
-    def have_files_changed(self, context: StackContext) -> bool:
-        if self.files is None:
-            return False
-        return self.files.digest() + _digest_stack_file(self.files, context) != self.files_digest
+    uncovered: tuple[str, ...] = ()
+    """The sources of the values that a hash without a key leaves out."""
+    files: CoveredFiles | None = field(default=None, repr=False)
+    has_code_changed: Callable[[], bool] = field(default=lambda: False, repr=False)
+    """Checks for an edit of the stack file, or of the YAML program if that is sealed."""
 
 
 class Sealer:
@@ -83,34 +68,44 @@ class Sealer:
         self._values = values
         self._options = options
         self._random_names = random_names
+        self._program = Program(context.project, workplace.root)
         self._root_pattern = _compile_root_pattern(workplace.root)
 
     def cover(
-        self, changes: Sequence[PlannedChange], stream: EventStream, *, is_open_ended: bool
+        self, changes: Sequence[PlannedChange], stream: EventStream, *, is_held_to_plan: bool
     ) -> Coverage:
-        """Return the coverage of ``changes``. ``is_open_ended`` means that a deploy may do more."""
-        if not changes:
-            return Coverage()
-        gaps = find_gaps(changes, stream, self._values, self._options, self._random_names)
-        if is_open_ended:
-            gaps.add(also_in_plan=True)
+        """Return the coverage of ``changes``."""
+        context, program, values = self._context, self._program, self._values
+        gaps = find_gaps(changes, stream, values, self._options, is_held_to_plan=is_held_to_plan)
+        files = self._workplace.cover_files(
+            describe_file_use(context, program, changes, values, gaps)
+        )
 
+        def read_code() -> tuple[str, bytes]:
+            yaml_digest = program.digest_yaml_programs() if gaps.unstated else ""
+            return yaml_digest, read_bytes_or_empty(context.stack_file)
+
+        code = read_code()
+        read_steps = _list_reads(stream)
+        reads = {step.urn: self._read_outputs(step) for step in read_steps if gaps.unstated}
+        outputs = values.for_step(stream.root) if stream.root else None
         config = self._stable_config(stream)
-        files = self._collect_files(changes, gaps, config)
-        reads = self._collect_reads(stream) if gaps.in_events else {}
-        files_digest = files.digest()
-        outputs = self._values.for_step(stream.root) if stream.root else None
+        row_values = canonical_string([self._normalise([outputs, reads]), config, code[0]])
 
         sealed_values = {
             planned.change.address: self._serialise_change(planned) for planned in changes
         }
         # What concerns the whole row is sealed together with its first change.
-        row_values = [self._normalise(outputs), config, self._normalise(reads), files_digest]
-        sealed_values[min(sealed_values)] += canonical_string(row_values)
+        if sealed_values:
+            sealed_values[min(sealed_values)] += row_values
 
-        notes = (*self._describe_limits(gaps, reads), *self._describe_untracked_files(files))
-        stack_file_digest = _digest_stack_file(files, self._context)
-        return Coverage(sealed_values, notes, files, files_digest + stack_file_digest)
+        return Coverage(
+            sealed_values,
+            notes=(*self._describe_limits(gaps, reads), *self._describe_untracked_files(files)),
+            uncovered=tuple(self._list_uncovered_without_key(read_steps)),
+            files=files,
+            has_code_changed=lambda: read_code() != code,
+        )
 
     def _serialise_change(self, planned: PlannedChange) -> str:
         step = planned.step
@@ -160,32 +155,6 @@ class Sealer:
             credentials -= self._context.find_config_keys_in_files()
         return {key: value for key, value in config.values.items() if key not in credentials}
 
-    def _collect_files(
-        self, changes: Sequence[PlannedChange], gaps: PreviewGaps, config: Mapping[str, str]
-    ) -> SourceFiles:
-        collector = FileCollector(self._workplace, self._context.project)
-        if gaps.in_events:
-            project_name = self._context.project.setting("name")
-            collector.add_project(_strings_in_project_config(config, project_name))
-        for path in gaps.asset_paths:
-            collector.add_asset(path)
-
-        input_strings: list[str] = []
-        for planned in changes:
-            if planned.step.op != "same" and not is_provider(planned.step.urn):
-                input_strings += plain_strings(_remove_assets(printed_values(planned.step)))
-        collector.add_paths_in_inputs(input_strings)
-        return collector.result()
-
-    def _collect_reads(self, stream: EventStream) -> dict[str, Any]:
-        """Return the values of stack references and of other resources that the program reads."""
-        steps_by_urn = {}
-        for step in stream.finished:
-            is_read = step.op.startswith("read") or _is_stack_reference(step)
-            if is_read and step.new and step.op != "refresh":
-                steps_by_urn[step.urn] = step
-        return {urn: self._read_outputs(steps_by_urn[urn]) for urn in sorted(steps_by_urn)}
-
     def _read_outputs(self, step: Step) -> Any:
         """Return what a read gave. A secret that can't be decrypted keeps its mark."""
         outputs = as_mapping(step.new.get("outputs"))
@@ -198,7 +167,7 @@ class Sealer:
         return outputs if decrypted is None else decrypted
 
     def _describe_limits(self, gaps: PreviewGaps, reads: Mapping[str, Any]) -> Iterator[str]:
-        sources = list(self._uncovered_sources(reads)) if gaps.in_plan else []
+        sources = list(self._uncovered_sources(reads)) if gaps.unstated else []
         if gaps.has_remote_asset:
             sources.append("remote assets")
         if sources:
@@ -210,11 +179,9 @@ class Sealer:
 
     def _uncovered_sources(self, reads: Mapping[str, Any]) -> Iterator[str]:
         """Yield what the program can take values from besides its files and config."""
-        project = self._context.project
-        uses_compiler = project.setting("runtime", "options", "compiler")
-        if project.runtime != "yaml" or uses_compiler or project.plugin_paths:
+        if not self._program.is_plain_yaml:
             yield from ("environment variables", "function calls", "installed packages")
-        elif calls_provider_functions(parse_yaml_programs(project)):
+        elif self._program.calls_provider_functions:
             yield "function calls"
 
         encrypted_reads = [
@@ -223,9 +190,17 @@ class Sealer:
         if encrypted_reads:
             yield f"the secrets of {join_names(sorted_unique(encrypted_reads), _MAX_NAMES_IN_NOTE)}"
 
-    def _describe_untracked_files(self, files: SourceFiles) -> Iterator[str]:
-        root = self._workplace.root.resolve()
-        paths = sorted_unique(os.path.relpath(file, root) for file in files.untracked)
+    def _list_uncovered_without_key(self, read_steps: Sequence[Step]) -> Iterator[str]:
+        if self._program.reads_environment:
+            yield "environment variables"
+        if self._program.calls_provider_functions:
+            yield "function calls"
+        if read_settings(self._context.stack_file).get("environment"):
+            yield "ESC environments"
+        yield from sorted_unique(resource_name(step.urn) for step in read_steps)
+
+    def _describe_untracked_files(self, files: CoveredFiles | None) -> Iterator[str]:
+        paths = files.untracked if files else ()
         safe_paths = [path for path in paths if not self._workplace.holds_secret(path)]
         if safe_paths:
             yield (
@@ -241,34 +216,18 @@ def _compile_root_pattern(root: Path) -> re.Pattern[str]:
     return re.compile(rf"(?<![\w./-])(?:{alternatives})(?![\w.-])")
 
 
-def _digest_stack_file(files: SourceFiles, context: StackContext) -> str:
-    return digest_files([context.stack_file], files.base)
+def _list_reads(stream: EventStream) -> list[Step]:
+    """Return the steps of stack references and of other resources that the program reads."""
+    steps_by_urn = {}
+    for step in stream.finished:
+        is_read = step.op.startswith("read") or _is_stack_reference(step)
+        if is_read and step.new and step.op != "refresh":
+            steps_by_urn[step.urn] = step
+    return [steps_by_urn[urn] for urn in sorted(steps_by_urn)]
 
 
 def _is_stack_reference(step: Step) -> bool:
     return resource_type(step.urn) == _STACK_REFERENCE_TYPE
-
-
-def _remove_assets(node: Any) -> Any:
-    if isinstance(node, dict):
-        if SIGNATURE in node:
-            return {}
-        return {key: _remove_assets(value) for key, value in node.items()}
-    if isinstance(node, list):
-        return [_remove_assets(item) for item in node]
-    return node
-
-
-def _strings_in_project_config(config: Mapping[str, str], project_name: str) -> Iterator[str]:
-    for key, value in config.items():
-        if not key.startswith(f"{project_name}:"):
-            continue
-        try:
-            # A map or list is printed as JSON.
-            strings = plain_strings(load_value(value)) if value.startswith(("{", "[")) else [value]
-        except UnreadableOutput:
-            strings = [value]
-        yield from strings
 
 
 def _join_or(alternatives: Sequence[str]) -> str:

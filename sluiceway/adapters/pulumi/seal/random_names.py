@@ -6,7 +6,7 @@ if it is proven to be random, because a commit id in a name looks just the same.
 """
 
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from sluiceway.adapters.json_trees import as_list, as_mapping, as_string, get_child
 from sluiceway.adapters.pulumi.output.events import Step, resource_name
@@ -20,14 +20,20 @@ _WORD = re.compile(r"[^\W_]+")
 class RandomNames:
     """The random words in the names of a preview's new objects."""
 
-    def __init__(self, words: Iterable[str] = ()) -> None:
-        self._words = frozenset(words)
+    def __init__(self, urns_by_word: Mapping[str, str] | None = None) -> None:
+        self._urns_by_word = urns_by_word or {}
 
-    def remove_from(self, value: str, mark: str = "*") -> str:
-        """Replace each random word with a mark. Names also occur inside addresses and policies."""
-        if not self._words:
+    def remove_from(self, value: str, mark: str = "") -> str:
+        """Replace each random word with a mark, or else with the URN of the object that has it.
+
+        Names also occur inside addresses and policies.
+        """
+        urns = self._urns_by_word
+        if not urns:
             return value
-        return _WORD.sub(lambda word: mark if word[0] in self._words else word[0], value)
+        return _WORD.sub(
+            lambda word: (mark or urns[word[0]]) if word[0] in urns else word[0], value
+        )
 
     def occur_in(self, value: object) -> bool:
         return isinstance(value, str) and self.remove_from(value) != value
@@ -41,7 +47,7 @@ def find_random_names(
     A word is random if the provider lists the name among its defaults. Otherwise ``preview_again``
     is called, and the word is random if the second preview has another one.
     """
-    random_words: set[str] = set()
+    urns_by_word: dict[str, str] = {}
     doubtful_words: dict[tuple[str, str], set[str]] = {}
     for step in new_objects:
         for key, name in _read_names(step).items():
@@ -49,7 +55,7 @@ def find_random_names(
             if not words:
                 continue
             if not autonaming and key in _read_default_keys(step):
-                random_words |= words
+                urns_by_word |= dict.fromkeys(words, step.urn)
             else:
                 doubtful_words[step.urn, key] = words
 
@@ -57,8 +63,8 @@ def find_random_names(
         second_names = {step.urn: _read_names(step) for step in preview_again() if step.new}
         for (urn, key), words in doubtful_words.items():
             if second_name := second_names.get(urn, {}).get(key):
-                random_words |= words.difference(_WORD.findall(second_name))
-    return RandomNames(random_words)
+                urns_by_word |= dict.fromkeys(words.difference(_WORD.findall(second_name)), urn)
+    return RandomNames(urns_by_word)
 
 
 def _read_names(step: Step) -> dict[str, str]:

@@ -6,6 +6,7 @@ anchor, so a file with many aliases costs no more than its length.
 
 import hashlib
 import re
+from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -31,10 +32,10 @@ class _OpenCollection:
     children: list[_Node] = field(default_factory=list)
 
 
-def digest_yaml(data: bytes) -> str:
-    """Digest a project file or program without its ``description``, or its bytes if invalid."""
+def digest_yaml(data: bytes, ignored_keys: Collection[str] = ("description",)) -> str:
+    """Digest a file without the ``ignored_keys`` at its top, or its bytes if it is invalid."""
     try:
-        document_digests = _digest_documents(data)
+        document_digests = _digest_documents(data, ignored_keys)
     except yaml.YAMLError:
         document_digests = None
     if document_digests is None:
@@ -42,7 +43,7 @@ def digest_yaml(data: bytes) -> str:
     return _digest("documents", *document_digests).hex()
 
 
-def _digest_documents(data: bytes) -> list[bytes] | None:
+def _digest_documents(data: bytes, ignored_keys: Collection[str]) -> list[bytes] | None:
     """Return a digest of each document, or None for too much nesting or an unknown alias."""
     # The first entry collects the documents.
     stack = [_OpenCollection(None)]
@@ -63,10 +64,11 @@ def _digest_documents(data: bytes) -> list[bytes] | None:
             stack[-1].children.append(node)
         elif isinstance(event, yaml.CollectionEndEvent):
             collection = stack.pop()
-            node = _digest_collection(collection, is_top_level=len(stack) == 1)
+            node = _digest_collection(collection, ignored_keys if len(stack) == 1 else ())
             anchors[collection.start.anchor if collection.start else None] = node
             stack[-1].children.append(node)
-    return [document.digest for document in stack[0].children]
+    # A file without a document says the same as one with only ignored keys.
+    return [document.digest for document in stack[0].children] or [_digest("mapping None")]
 
 
 def _digest_scalar(event: yaml.ScalarEvent) -> _Node:
@@ -74,7 +76,7 @@ def _digest_scalar(event: yaml.ScalarEvent) -> _Node:
     return _Node(_digest(ascii((event.tag, may_be_typed, event.value))), event.value)
 
 
-def _digest_collection(collection: _OpenCollection, *, is_top_level: bool) -> _Node:
+def _digest_collection(collection: _OpenCollection, ignored_keys: Collection[str]) -> _Node:
     children = collection.children
     tag = collection.start.tag if collection.start else None
     if isinstance(collection.start, yaml.SequenceStartEvent):
@@ -86,7 +88,7 @@ def _digest_collection(collection: _OpenCollection, *, is_top_level: bool) -> _N
     entries.sort(key=lambda entry: entry[0].scalar_value.casefold())
     digests = []
     for key, value in entries:
-        if not (is_top_level and key.scalar_value == "description"):
+        if key.scalar_value not in ignored_keys:
             digests += [key.digest, value.digest]
     return _Node(_digest(f"mapping {tag!a}", *digests))
 
