@@ -89,6 +89,9 @@ def list_unrendered_files(files: UnitFiles, hooks: Sequence[Hook]) -> Iterator[P
 
 def _name_values_of_job(files: UnitFiles, environment: Mapping[str, str]) -> list[str]:
     """Name what the unit takes from the job. Without a key, that is not covered."""
+    if not any(map(files.mentions, ("get_env", "run_cmd", "feature"))):
+        return []
+
     terms: list[Term] = []
     for file in files.merged:
         attributes = file.body.attributes
@@ -156,8 +159,8 @@ def _describe_commands(files: UnitFiles, hooks: Sequence[Hook]) -> Iterator[str]
         words = [(file, block.attributes.get("execute", ())) for file, block in blocks[-1:]]
         for function in sorted(_UNSTABLE_FUNCTIONS & trace(files, words).words):
             yield (
-                f"no approval will last, because the hook {make_visible(hook.name)} uses "
-                f"{function}(). Let its command work out that value"
+                f"the hook {make_visible(hook.name)} uses {function}(), so an approval that covers "
+                "its words can't last. Let its command work out that value"
             )
 
 

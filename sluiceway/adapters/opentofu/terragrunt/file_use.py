@@ -56,7 +56,7 @@ def describe_file_use(unit: "Unit", environment: Mapping[str, str], use: FileUse
         mentions=covered.mentions,
         paths=[*covered.paths, *covered.export_written()],
         unstated=unstated,
-        code=digest((use.code, digest_unit(files))),
+        code=lambda: digest((use.code() if callable(use.code) else use.code, digest_unit(files))),
         sources=[*sources.paths, *(Path(mention.text) for mention in sources.mentions)],
         has_unnamed_sources=use.has_unnamed_sources or not all(map(is_known, data_files)),
         exempt=[*use.exempt, *exempt, *config_files],
