@@ -163,8 +163,9 @@ def shuffle_json(stack: Stack) -> bool | None:
         {"Effect": statement["Effect"], "Action": statement["Action"][::-1]}
         for statement in reversed(json.loads(live_policy)["Statement"])
     ]
+    matters = not stack.overwrites_anyway("policy")
     stack.change_by_hand("policy", json.dumps({"Statement": statements}))
-    return not (stack.overwrites_others and "policy" in stack.changed_keys())
+    return matters
 
 
 def delete_by_hand(stack: Stack) -> bool | None:

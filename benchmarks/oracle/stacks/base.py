@@ -150,6 +150,10 @@ class Stack(ABC):
     def leaves_count_alone(self) -> bool:
         return self.ignores_count
 
+    def overwrites_anyway(self, key: str) -> bool:
+        """Check whether the approved row stays the same if someone writes an equal value to this key."""
+        return self.overwrites_others and key in self.changed_keys()
+
     def resets_count(self, address: str, path: FieldPath) -> bool:
         """Check whether a field is the count, and the approved code does not change it. Its old number is uncovered."""
         is_count = self.places.get("count") == (address, path)

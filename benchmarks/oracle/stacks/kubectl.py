@@ -20,6 +20,7 @@ class KubectlStack(KubernetesStack):
         self.overwrites_others = self.has_trait("forceConflicts", 0.7)
         # Such a story starts four times as many processes.
         self.prunes = self.overwrites_others and self.has_trait("prune", 0.12)
+        self._keys_of_others: set[str] = set()
 
     def entry(self) -> dict[str, Any]:
         options = {"namespace": self.namespace, "forceConflicts": self.overwrites_others, "prune": self.prunes}
@@ -27,6 +28,14 @@ class KubectlStack(KubernetesStack):
 
     def files(self, code: Code) -> dict[str, str]:
         return {f"{self.path}/all.yaml": f"# {code['comment']}\n{yaml.safe_dump_all(self.manifests(code))}"}
+
+    def overwrites_anyway(self, key: str) -> bool:
+        # The cluster keeps no earlier value. So a field with a new manager is a change by hand, which is an effect.
+        return super().overwrites_anyway(key) and key in self._keys_of_others
+
+    def change_by_hand(self, key: str, value: Any) -> None:
+        super().change_by_hand(key, value)
+        self._keys_of_others.add(key)
 
     def apply(self, code: Code, checkout: Path) -> None:
         if self.prunes:
