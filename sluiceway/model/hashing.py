@@ -33,7 +33,7 @@ def canonical_json(diff: Diff) -> bytes:
         document["drift"] = _encode_changes(diff.drift)
     if diff.effects:
         document["effects"] = sorted({effect.identity for effect in diff.effects})
-    if diff.seal and diff.has_work:
+    if diff.seal and (diff.has_work or diff.effects):
         document["seal"] = diff.seal
 
     text = json.dumps(document, ensure_ascii=False, sort_keys=True, separators=(",", ":"))

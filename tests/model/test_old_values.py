@@ -83,3 +83,11 @@ def test_the_order_of_effects_does_not_count():
 def test_without_a_deploy_an_effect_does_not_happen():
     assert hash_row(effects=(Effect("run", "b", "Job"),)) == hash_row()
     assert hash_row(effects=(Effect("keep-on-destroy", "b"),)) != hash_row()
+
+
+def test_the_effects_of_an_upkeep_are_sealed():
+    def hash_with(words):
+        diff = Diff("stack", effects=(Effect("run", type="hook", name="notify"),))
+        return Preview(diff, upkeep=True, seals=Seals.keyed("key", {"": words})).hash_with()
+
+    assert hash_with("echo one") != hash_with("echo two")
