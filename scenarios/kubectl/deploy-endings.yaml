@@ -19,7 +19,7 @@ steps:
       kind: List
       items:
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-untouched}, data: {a: b, c: d}}
-      - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-shown-field}, data: {a: b, c: d}}
+      - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-shown-field}, data: {a: b, c: d}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-key-added}, data: {a: b, c: d}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-ignored}, data: {a: b, c: d}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-stated-field}, data: {a: b, c: d}}
@@ -50,7 +50,7 @@ steps:
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-ignored}, data: {a: b, c: d}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-stated-field}, data: {a: b, c: d}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-by-own-manager}, data: {a: b, c: d}}
-      - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-shown-field}, data: {a: b, c: new}}
+      - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-shown-field}, data: {a: b, c: new}}
       - {apiVersion: v1, kind: Secret, metadata: {name: fine-key-added}, stringData: {a: b}}
       - {apiVersion: v1, kind: Secret, metadata: {name: touched-stated-key}, stringData: {a: b}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-created}, data: {a: b}}
@@ -59,7 +59,7 @@ steps:
       apiVersion: v1
       kind: List
       items:
-      - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-shown-field}, data: {c: other}}
+      - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-shown-field}, data: {c: other}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-ignored}, data: {c: other}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-stated-field}, data: {c: other}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-key-added}, data: {e: f}}

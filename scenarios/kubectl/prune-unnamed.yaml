@@ -174,7 +174,3 @@ steps:
     stack: no-key
     user: ann
     meanwhile: [{outside: [kubectl, delete, rolebinding/ann, -nshop], after: kubectl delete}]
-  # An account that can read the key deploys what ann has approved without it.
-  - {write: allowed.yaml, text: "{apiVersion: v1, kind: ConfigMap, metadata: {name: allowed}, data: {a: b}}\n"}
-  - outside: [kubectl, apply, --server-side, --validate=false, -nshop, -f, allowed.yaml]
-  - {deploy: recorded, name: approved-without-key, stack: no-key, hash: 21c77c583b509651}

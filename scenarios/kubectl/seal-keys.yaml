@@ -47,5 +47,5 @@ steps:
     user: no-key
     environment: {SLUICEWAY_SEAL_KEY: CANARY-credentials-0123456789abcdefghij}
   - deploy: recorded
-    hash: "0eed0ee72b84ff78"  # of the preview
+    hash: "c89c025776e523a1"  # of the preview
     environment: {SLUICEWAY_SEAL_KEY: CANARY-credentials-0123456789abcdefghij}

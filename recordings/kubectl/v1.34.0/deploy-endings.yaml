@@ -4,8 +4,8 @@ description: 'Deploys that don''t go straight through: someone writes before a f
 repository: octo-org/shop
 cluster: local
 versions: {kubectl: v1.34.0, server: v1.34.4}
-digest: sha256:669544d2e52f420e6dc642f40b2957f6ab7ca8c0cfd14de0ce639ca56893d113
-scenario_digest: sha256:954a89fb8001cab51f0f362a66415652
+digest: sha256:f3c2187dff1e6d5c8b445d53f3299f7390de87fd800dbfca65e72b17819f9eea
+scenario_digest: sha256:4a78f60d1fbcc96b9ba607822603f2e6
 steps:
 - deploy: written-before-a-forced-apply
   files:
@@ -88,7 +88,7 @@ steps:
       apiVersion: v1
       kind: List
       items:
-      - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-shown-field}, data: {c: other}}
+      - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-shown-field}, data: {c: other}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-ignored}, data: {c: other}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-stated-field}, data: {c: other}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-key-added}, data: {e: f}}
@@ -118,7 +118,7 @@ steps:
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-ignored}, data: {a: b, c: d}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-stated-field}, data: {a: b, c: d}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-by-own-manager}, data: {a: b, c: d}}
-      - {apiVersion: v1, kind: ConfigMap, metadata: {name: fine-shown-field}, data: {a: b, c: new}}
+      - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-shown-field}, data: {a: b, c: new}}
       - {apiVersion: v1, kind: Secret, metadata: {name: fine-key-added}, stringData: {a: b}}
       - {apiVersion: v1, kind: Secret, metadata: {name: touched-stated-key}, stringData: {a: b}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: touched-created}, data: {a: b}}
@@ -301,22 +301,6 @@ steps:
     env: {KUBECTL_EXTERNAL_DIFF: diff -N -U1000000, KUBERC: 'off', TMPDIR: <tmp>}
     exit: 1
     stdout: |
-      diff -N -U1000000 <tmp>/LIVE-1/v1.ConfigMap.shop.fine-shown-field <tmp>/MERGED-2/v1.ConfigMap.shop.fine-shown-field
-      --- <tmp>/LIVE-1/v1.ConfigMap.shop.fine-shown-field
-      +++ <tmp>/MERGED-2/v1.ConfigMap.shop.fine-shown-field
-      @@ -1,11 +1,11 @@
-       apiVersion: v1
-       data:
-         a: b
-      -  c: d
-      +  c: new
-       kind: ConfigMap
-       metadata:
-         creationTimestamp: "<time-step-13>"
-         name: fine-shown-field
-         namespace: shop
-         resourceVersion: "<resource-version-2>"
-         uid: <uid-2>
       diff -N -U1000000 <tmp>/LIVE-1/v1.ConfigMap.shop.touched-created <tmp>/MERGED-2/v1.ConfigMap.shop.touched-created
       --- <tmp>/LIVE-1/v1.ConfigMap.shop.touched-created
       +++ <tmp>/MERGED-2/v1.ConfigMap.shop.touched-created
@@ -329,7 +313,23 @@ steps:
       +  creationTimestamp: "<time-step-18>"
       +  name: touched-created
       +  namespace: shop
-      +  uid: <uid-3>
+      +  uid: <uid-2>
+      diff -N -U1000000 <tmp>/LIVE-1/v1.ConfigMap.shop.touched-shown-field <tmp>/MERGED-2/v1.ConfigMap.shop.touched-shown-field
+      --- <tmp>/LIVE-1/v1.ConfigMap.shop.touched-shown-field
+      +++ <tmp>/MERGED-2/v1.ConfigMap.shop.touched-shown-field
+      @@ -1,11 +1,11 @@
+       apiVersion: v1
+       data:
+         a: b
+      -  c: d
+      +  c: new
+       kind: ConfigMap
+       metadata:
+         creationTimestamp: "<time-step-13>"
+         name: touched-shown-field
+         namespace: shop
+         resourceVersion: "<resource-version-2>"
+         uid: <uid-3>
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <set> -f <tmp>/key.yaml
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     stdout: |
@@ -510,10 +510,10 @@ steps:
                               "time": "<time-step-13>"
                           }
                       ],
-                      "name": "fine-shown-field",
+                      "name": "touched-shown-field",
                       "namespace": "shop",
                       "resourceVersion": "<resource-version-2>",
-                      "uid": "<uid-2>"
+                      "uid": "<uid-3>"
                   }
               },
               {
@@ -890,10 +890,10 @@ steps:
                               "time": "<time-step-18>"
                           }
                       ],
-                      "name": "fine-shown-field",
+                      "name": "touched-shown-field",
                       "namespace": "shop",
                       "resourceVersion": "<resource-version-14>",
-                      "uid": "<uid-2>"
+                      "uid": "<uid-3>"
                   }
               },
               {

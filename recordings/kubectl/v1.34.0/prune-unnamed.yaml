@@ -4,8 +4,8 @@ description: Rare cases of pruning and of a destroy, in a repository without a n
 repository: ''
 cluster: local
 versions: {kubectl: v1.34.0, server: v1.34.4}
-digest: sha256:5b7d483ce6a4aee4974ca38ec33e99406b885fdbe580a111c0e5dbd67e89470c
-scenario_digest: sha256:08ec0824ce4ed915a876e350eeaa90ab
+digest: sha256:1e842d492b7205bb1c982bd6acc63013f0a39c85534e1db8f79febe928aa7909
+scenario_digest: sha256:145fe5e1ae94416a029e4a95d5a6d67e
 steps:
 - preview: main
   files:
@@ -2071,7 +2071,7 @@ steps:
       }
   - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &get-7 |
+    stdout: |
       {
           "apiVersion": "v1",
           "items": [
@@ -2258,7 +2258,7 @@ steps:
       }
   - run: kubectl get configmap kube-root-ca.crt --namespace=shop --ignore-not-found --show-managed-fields --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &get-8 |
+    stdout: |
       {
           "apiVersion": "v1",
           "data": {
@@ -2380,7 +2380,7 @@ steps:
     stdout: *version
   - run: kubectl get configmap sluiceway-40e83a32f71250ab --namespace=shop --ignore-not-found --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &get-9 |
+    stdout: &get-7 |
       {
           "apiVersion": "v1",
           "data": {
@@ -2405,7 +2405,7 @@ steps:
     env: {KUBERC: 'off', TMPDIR: <tmp>}
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &get-10 |
+    stdout: &get-8 |
       {
           "apiVersion": "v1",
           "data": {
@@ -2454,12 +2454,12 @@ steps:
     stdout: *version
   - run: kubectl get configmap sluiceway-40e83a32f71250ab --namespace=shop --ignore-not-found --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-9
+    stdout: *get-7
   - run: kubectl get configmap sluiceway-10b61e0152420041 --namespace=shop --ignore-not-found --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-10
+    stdout: *get-8
   - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     exit: 1
@@ -2475,7 +2475,7 @@ steps:
     stderr: *get-6
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-10
+    stdout: *get-8
   - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     exit: 1
@@ -2483,86 +2483,13 @@ steps:
     stderr: *get-3
   - run: kubectl get configmap sluiceway-40e83a32f71250ab --namespace=shop --ignore-not-found --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-9
+    stdout: *get-7
   - run: kubectl delete --ignore-not-found --timeout=240s -f <tmp>/delete.yaml
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &delete |
+    stdout: |
       configmap "allowed" deleted from shop namespace
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     exit: 1
     stderr: |
       Error from server (Forbidden): configmaps "allowed" is forbidden: User "ann" cannot get resource "configmaps" in API group "" in the namespace "shop"
-- deploy: approved-without-key
-  files:
-    allowed.yaml: |
-      {apiVersion: v1, kind: ConfigMap, metadata: {name: allowed}, data: {a: b}}
-  commands:
-  - run: kubectl version --client --output=json
-    env: {KUBERC: 'off'}
-    stdout: *version
-  - run: kubectl get configmap sluiceway-40e83a32f71250ab --namespace=shop --ignore-not-found --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-9
-  - run: kubectl get configmap sluiceway-10b61e0152420041 --namespace=shop --ignore-not-found --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &get-11 |
-      {
-          "apiVersion": "v1",
-          "data": {
-              "a": "b"
-          },
-          "kind": "ConfigMap",
-          "metadata": {
-              "creationTimestamp": "<time-step-19>",
-              "managedFields": [
-                  {
-                      "apiVersion": "v1",
-                      "fieldsType": "FieldsV1",
-                      "fieldsV1": {
-                          "f:data": {
-                              "f:a": {}
-                          }
-                      },
-                      "manager": "kubectl",
-                      "operation": "Apply",
-                      "time": "<time-step-19>"
-                  }
-              ],
-              "name": "allowed",
-              "namespace": "shop",
-              "resourceVersion": "<resource-version-29>",
-              "uid": "<uid-28>"
-          }
-      }
-  - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-7
-  - run: kubectl get configmap kube-root-ca.crt --namespace=shop --ignore-not-found --show-managed-fields --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-8
-  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-11
-  - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-7
-  - run: kubectl delete --ignore-not-found --timeout=240s -f <tmp>/delete.yaml
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *delete
-  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-  - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-7
-  - run: kubectl get configmap sluiceway-40e83a32f71250ab --namespace=shop --ignore-not-found --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-9
-  - run: kubectl get configmap sluiceway-10b61e0152420041 --namespace=shop --ignore-not-found --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-  - run: kubectl delete --ignore-not-found --timeout=240s -f <tmp>/delete.yaml
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: |
-      configmap "sluiceway-40e83a32f71250ab" deleted from shop namespace

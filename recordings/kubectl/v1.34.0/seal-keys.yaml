@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: local
 versions: {kubectl: v1.34.0, server: v1.34.4}
 digest: sha256:3ffd9941dfc4d9c8a429819e7eae227034356a27065050fd0a4cf1858d76527b
-scenario_digest: sha256:bc34d987fa672ab8b74c1ebdde7b3ad1
+scenario_digest: sha256:73c7fb1b1510955bc4518c0a3229b3bf
 steps:
 - preview: preview
   files:

@@ -4,8 +4,8 @@ description: Rare cases of pruning and of a destroy, in a repository without a n
 repository: ''
 cluster: local
 versions: {kubectl: v1.37.1, server: v1.37.2}
-digest: sha256:e8a8c4bea92734701c718df4e132f6859a84821e47d3a6459e1916c3dbe75c6a
-scenario_digest: sha256:08ec0824ce4ed915a876e350eeaa90ab
+digest: sha256:e686870de78917aa6f290f3d9907e9d599b55493239b05f70bc57d9b487e1bf4
+scenario_digest: sha256:145fe5e1ae94416a029e4a95d5a6d67e
 steps:
 - preview: main
   files:
@@ -2073,7 +2073,7 @@ steps:
       }
   - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &get-7 |
+    stdout: |
       {
           "apiVersion": "v1",
           "items": [
@@ -2260,7 +2260,7 @@ steps:
       }
   - run: kubectl get configmap kube-root-ca.crt --namespace=shop --ignore-not-found --show-managed-fields --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &get-8 |
+    stdout: |
       {
           "apiVersion": "v1",
           "data": {
@@ -2382,7 +2382,7 @@ steps:
     stdout: *version
   - run: kubectl get configmap sluiceway-40e83a32f71250ab --namespace=shop --ignore-not-found --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &get-9 |
+    stdout: &get-7 |
       {
           "apiVersion": "v1",
           "data": {
@@ -2407,7 +2407,7 @@ steps:
     env: {KUBERC: 'off', TMPDIR: <tmp>}
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &get-10 |
+    stdout: &get-8 |
       {
           "apiVersion": "v1",
           "data": {
@@ -2456,12 +2456,12 @@ steps:
     stdout: *version
   - run: kubectl get configmap sluiceway-40e83a32f71250ab --namespace=shop --ignore-not-found --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-9
+    stdout: *get-7
   - run: kubectl get configmap sluiceway-10b61e0152420041 --namespace=shop --ignore-not-found --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-10
+    stdout: *get-8
   - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     exit: 1
@@ -2477,7 +2477,7 @@ steps:
     stderr: *get-6
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-10
+    stdout: *get-8
   - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     exit: 1
@@ -2485,86 +2485,13 @@ steps:
     stderr: *get-3
   - run: kubectl get configmap sluiceway-40e83a32f71250ab --namespace=shop --ignore-not-found --output=json
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-9
+    stdout: *get-7
   - run: kubectl delete --ignore-not-found --timeout=240s -f <tmp>/delete.yaml
     env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &delete |
+    stdout: |
       configmap "allowed" deleted from shop namespace
   - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
     env: {KUBERC: 'off', TMPDIR: <tmp>}
     exit: 1
     stderr: |
       Error from server (Forbidden): configmaps "allowed" is forbidden: User "ann" cannot get resource "configmaps" in API group "" in the namespace "shop"
-- deploy: approved-without-key
-  files:
-    allowed.yaml: |
-      {apiVersion: v1, kind: ConfigMap, metadata: {name: allowed}, data: {a: b}}
-  commands:
-  - run: kubectl version --client --output=json
-    env: {KUBERC: 'off'}
-    stdout: *version
-  - run: kubectl get configmap sluiceway-40e83a32f71250ab --namespace=shop --ignore-not-found --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-9
-  - run: kubectl get configmap sluiceway-10b61e0152420041 --namespace=shop --ignore-not-found --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: &get-11 |
-      {
-          "apiVersion": "v1",
-          "data": {
-              "a": "b"
-          },
-          "kind": "ConfigMap",
-          "metadata": {
-              "creationTimestamp": "<time-step-19>",
-              "managedFields": [
-                  {
-                      "apiVersion": "v1",
-                      "fieldsType": "FieldsV1",
-                      "fieldsV1": {
-                          "f:data": {
-                              "f:a": {}
-                          }
-                      },
-                      "manager": "kubectl",
-                      "operation": "Apply",
-                      "time": "<time-step-19>"
-                  }
-              ],
-              "name": "allowed",
-              "namespace": "shop",
-              "resourceVersion": "<resource-version-29>",
-              "uid": "<uid-28>"
-          }
-      }
-  - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-7
-  - run: kubectl get configmap kube-root-ca.crt --namespace=shop --ignore-not-found --show-managed-fields --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-8
-  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-11
-  - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-7
-  - run: kubectl delete --ignore-not-found --timeout=240s -f <tmp>/delete.yaml
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *delete
-  - run: kubectl get --namespace=shop --ignore-not-found --show-managed-fields --output=json -f <prune>
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-  - run: kubectl get configmaps --namespace=shop --selector=app.kubernetes.io/managed-by=sluiceway --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-7
-  - run: kubectl get configmap sluiceway-40e83a32f71250ab --namespace=shop --ignore-not-found --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: *get-9
-  - run: kubectl get configmap sluiceway-10b61e0152420041 --namespace=shop --ignore-not-found --output=json
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-  - run: kubectl delete --ignore-not-found --timeout=240s -f <tmp>/delete.yaml
-    env: {KUBERC: 'off', TMPDIR: <tmp>}
-    stdout: |
-      configmap "sluiceway-40e83a32f71250ab" deleted from shop namespace

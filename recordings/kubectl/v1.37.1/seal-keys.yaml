@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: local
 versions: {kubectl: v1.37.1, server: v1.37.2}
 digest: sha256:07044bcce405dd957b56074c50a5918cd098afe8b7eee13883d5ced91857ddbe
-scenario_digest: sha256:bc34d987fa672ab8b74c1ebdde7b3ad1
+scenario_digest: sha256:73c7fb1b1510955bc4518c0a3229b3bf
 steps:
 - preview: preview
   files:
