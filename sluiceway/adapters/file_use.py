@@ -51,6 +51,8 @@ class FileUse:
 
     A function is called only then.
     """
+    code_files: Collection[Path] = ()
+    """The files in that digest which are not ``exempt``. Without a key they count only by it."""
     sources: Collection[Path] = ()
     """Files and directories whose values the seals cover. Without a key they count by blob id."""
     has_unnamed_sources: bool = False

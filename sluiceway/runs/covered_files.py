@@ -16,8 +16,8 @@ import json
 import os
 import re
 import stat
-from collections.abc import Callable, Iterable, Iterator
-from copy import copy
+from collections.abc import Callable, Collection, Iterable, Iterator
+from dataclasses import replace
 from functools import cache, cached_property
 from pathlib import Path
 
@@ -99,8 +99,9 @@ def _find_mentioned(mentions: Iterable[Mention]) -> Iterator[tuple[Path, Mention
 def _describe_public_code(selection: "_Selection") -> PublicCode:
     checkout, stack, use = selection.checkout, selection.stack, selection.use
     # Parsed code counts by its digest even if it is modified, and var files count as sources.
-    selection = selection.without_exempt()
-    sources = _Selection(checkout, stack, FileUse(exempt=use.exempt, fetched=use.fetched))
+    exempt = [*use.exempt, *use.code_files]
+    selection = selection.without(exempt)
+    sources = _Selection(checkout, stack, FileUse(exempt=exempt, fetched=use.fetched))
     if use.has_unnamed_sources:
         sources.add_scanned_files()
     for path in (*use.sources, *(checkout.root / name for name in stack.env_files)):
@@ -264,13 +265,14 @@ class _Selection:
         pairs += [(self._name_untracked(file), id_) for file, id_ in self._untracked.items()]
         return digest_ids(pairs) + self._digest_shared(())
 
-    def without_exempt(self) -> "_Selection":
-        selection, name = copy(self), self.checkout.name
-        selection._tracked = self._tracked - self._exempt  # noqa: SLF001 - the same class
-        selection._untracked = {  # noqa: SLF001
-            file: id_ for file, id_ in self._untracked.items() if name(file) not in self._exempt
-        }
-        return selection
+    def without(self, exempt: Collection[Path]) -> "_Selection":
+        rest = _Selection(self.checkout, self.stack, replace(self.use, exempt=exempt))
+        rest._has_shared_files, rest._walked = self._has_shared_files, self._walked
+        rest._tracked = self._tracked - rest._exempt
+        for file, id_ in self._untracked.items():
+            if self.checkout.name(file) not in rest._exempt:
+                rest._untracked[file] = id_
+        return rest
 
     def digest_committed(self) -> str:
         """Digest only what a reader of the repo has anyway."""

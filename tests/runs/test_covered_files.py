@@ -336,11 +336,13 @@ class TestWithoutKey:
         assert code.left_out == ("$PASSWORD", "app/run.sh", "app/x.local")
 
     def test_parsed_code_counts_alike_before_and_after_its_commit(self, root):
+        files = [root / "app/main.tf", root / "app/run.sh"]
         write(root, "app/main.tf")
-        modified = cover(root, paths=[root / "app/main.tf"]).read_public_code()
+        write(root, "app/run.sh")
+        modified = cover(root, paths=files, code_files=files[1:]).read_public_code()
         commit(root)
 
-        assert cover(root, paths=[root / "app/main.tf"]).read_public_code() == modified
+        assert cover(root, paths=files, code_files=files[1:]).read_public_code() == modified
 
 
 def test_only_files_that_another_checkout_lacks_are_untracked(root):

@@ -1,6 +1,7 @@
 """A stand-in for Pulumi that prints the steps which a test gives it, in the form of the recorded ones."""
 
 import json
+import os
 from collections import Counter
 from contextlib import nullcontext
 from dataclasses import dataclass, field, replace
@@ -12,7 +13,7 @@ from sluiceway.adapters.pulumi.output.events import SECRET_SIGNATURE
 from sluiceway.adapters.pulumi.output.properties import SIGNATURE
 from sluiceway.job_log.masking import Masker
 from sluiceway.model.stacks import Stack
-from sluiceway.processes import Command, Outcome
+from sluiceway.processes import Command, Outcome, ProcessRunner
 from sluiceway.processes.protocol import APPENDED_FILE_MARKER
 from sluiceway.runs.deploy import Approved, deploy_stack
 from sluiceway.runs.diff import diff_stack
@@ -122,7 +123,7 @@ class Pulumi:
         return cls(World(root), {"version": "v3.274.1\n", "config": "{}", "stack": export()})
 
     def start(self, command):
-        flags = {"--refresh", "--diff", *(["--show-secrets"] if command.argv[1] == "stack" else [])}
+        flags = {"--refresh", "--diff", *(["--show-secrets"] if command.argv[1] != "config" else [])}
         key = " ".join((command.argv[1], *(word for word in command.argv if word in flags)))
         key += " <secrets>" if command.argv[-1].endswith("/secrets.json") else ""
         self.calls[key] = command
@@ -154,6 +155,9 @@ class Pulumi:
         return APPENDED_FILE_MARKER.join(parts)
 
     def run(self, command):
+        if command.argv[0] == "git":
+            with ProcessRunner(environment={"PATH": os.environ["PATH"]}, relay=print, shown=print) as runner:
+                return runner.run(command)
         return self.start(command).wait()
 
     def relay(self, _stack, _channel, text):

@@ -41,6 +41,16 @@ def named(name, *, by_provider=True):
     return [create("web", name=name, **defaults), create("policy", text=f"arn:{name}/*")]
 
 
+def two_names(used):
+    names = {"a": "a-1a2b3c4", "b": "b-0099ff7"}
+    return [*(create(key, name=name, __defaults=["name"]) for key, name in names.items()), create(text=used)]
+
+
+def reset(stored, live, new=None):
+    old = state(inputs={"size": stored}, outputs={"size": live})
+    return step("update", old, state(inputs={"size": new or stored}), {"size": "update"})
+
+
 MOVES = {
     "a value": ([create(text="1")], [create(text="2")], True),
     "an asset": ([create(code=asset("a", "1"))], [create(code=asset("a", "2"))], True),
@@ -56,6 +66,13 @@ MOVES = {
     "a commit id in a name": (*(named(f"web-{commit}", by_provider=False) for commit in ("1a2b3c4", "deadbee")), True),
     "a date in a name": (*(named(f"web-{date}", by_provider=False) for date in ("20261226", "20261227")), True),
     "an option of a new object": ([create()], [step("create", None, state(id="", deletedWith=ROOT))], True),
+    "whose random name is used": (*(two_names(used) for used in ("1a2b3c4", "0099ff7")), True),
+    "an old value": (*([update({"days": days}, {"days": 30})] for days in (7, 3650)), True),
+    "an old output": (*([outputs({"a": old}, {"a": 30})] for old in (7, 3650)), True),
+    "a string that a refresh has found": (*([reset("ours", live)] for live in ("a", "b")), True),
+    "a number that an autoscaler has set": (*([reset(1, live)] for live in (2, 3)), False),
+    "a number that the code changes too": (*([reset(1, live, new=5)] for live in (2, 3)), True),
+    "the content of a deleted object": (*([step("delete", state(inputs={"a": n}))] for n in (1, 2)), False),
     "a name in the program": (named("shop-1a2b3c4"), named("shop-0099ff7"), True),
     "a tag that reads like one": (*([create("web", image=f"web-{n}")] for n in ("1a2b3c4", "0099ff7")), True),
 }
@@ -124,19 +141,12 @@ PROJECT_COUNTS = {
     ),
     "an unknown output": ([create(), outputs({"a": 1}, {"a": UNKNOWN})], {}, True),
     "an unknown trigger": ([with_options("update", replacementTrigger=UNKNOWN)], {}, True),
-    "a new secret": (
-        [update({"token": MASKED_SECRET}, {"token": MASKED_SECRET})],
-        {"db": {"token": MASKED_SECRET}},
-        True,
-    ),
-    "one that the provider does not name": ([SECRET_STAYS], {"db": {"token": MASKED_SECRET}}, True),
-    "one that no plan tells of": ([SECRET_STAYS], {}, True),
+    "a secret that no plan tells of": ([SECRET_STAYS], {}, True),
     "one that a plan leaves out": (
         [update({}, {"text": "2", "_key": MASKED_SECRET}, "text")],
         {"db": {"text": "2"}},
         True,
     ),
-    "a random name": (named("web-1a2b3c4"), {}, True),
     "an asset without a hash": ([create(code=HASHLESS)], {}, True),
     "a special value of an unknown kind": ([create(code={SIGNATURE: "new"})], {}, True),
     "a hook": ([with_options("update", resourceHooks={"AfterUpdate": ["migrate"]})], {}, True),
@@ -144,6 +154,8 @@ PROJECT_COUNTS = {
     "a dynamic provider": ([step("delete", state(inputs={"__provider": "code"}))], {}, True),
     "a change without keys": ([step("update", state(), state())], {}, True),
     "plain values": ([create(text="1"), outputs({}, {"a": 1})], {}, False),
+    "a secret that the plan has": ([SECRET_STAYS], {"db": {"token": MASKED_SECRET}}, False),
+    "a random name": (named("web-1a2b3c4"), {}, False),
     "a secret that stays": (
         [SECRET_STAYS, outputs({"a": MASKED_SECRET}, {"a": MASKED_SECRET})],
         {"db": {}, "root": {}},
@@ -192,6 +204,17 @@ def test_a_secret_is_sealed_by_its_value_and_not_by_its_ciphertext(pulumi):
     assert (unread.hash == unread_again.hash, "environment variables" in unread.notes[0]) == (True, True)
 
 
+def test_an_old_secret_is_sealed_by_its_value(pulumi):
+    def row(answer):
+        pulumi.answers["stack --show-secrets"] = answer
+        return pulumi.row(update({"token": MASKED_SECRET}, {}, "token"))
+
+    first, same, other = (row(export(state(inputs={"token": decrypted(f"CANARY-{n}")}))) for n in (1, 1, 2))
+
+    assert (first.hash == same.hash != other.hash, "CANARY" in repr(first)) == (True, False)
+    assert "could not be read" in row(failing()).reason.text
+
+
 def test_hash_covers_stack_reference_outputs_if_a_value_is_unknown(pulumi):
     def row(plain, answer):
         values = {"inputs": {"name": "acme/net/dev"}, "outputs": {"outputs": {"cidr": plain, "key": MASKED_SECRET}}}
@@ -224,7 +247,7 @@ def test_the_row_of_a_yaml_program_names_only_the_limits_that_it_has(pulumi, tmp
     assert [note.endswith(limit) for note in limits] == [True] * bool(limit)
 
 
-@pytest.mark.parametrize("value", [{SIGNATURE: HASHLESS[SIGNATURE], "path": "site"}, "./site", "sh site/run.sh -x"])
+@pytest.mark.parametrize("value", [{SIGNATURE: HASHLESS[SIGNATURE], "path": "site"}, "./site", "site/run.sh"])
 def test_hash_covers_a_file_named_by_an_input(pulumi, tmp_path, value):
     (tmp_path / "app/site").mkdir()
 
@@ -263,7 +286,7 @@ def test_seal_key_is_a_provider_id_and_is_masked(pulumi):
     without, given = pulumi.row(), pulumi.row(seal_key="k" * 32)
 
     assert (len({it.hash for it in (first, other, without, given)}), KEY in pulumi.world.masked) == (4, True)
-    assert ["does not cover values" in str(it.notes) for it in (first, without, given)] == [False, True, False]
+    assert [row.covers_values for row in (first, without, given)] == [True, False, True]
 
 
 @pytest.mark.parametrize(("third", "detail"), [("2", None), ("3", "random-render")])

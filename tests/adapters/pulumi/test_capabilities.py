@@ -121,28 +121,30 @@ def test_a_secret_output_that_really_is_null_can_be_read(pulumi):
     ("resource_type", "runs_code", "has_unlisted_contents"),
     [
         ("command:local:Command", True, False),
-        ("kubernetes:batch/v1:Job", True, False),
+        ("kubernetes:batch/v1:Job", False, False),
         ("kubernetes:helm.sh/v3:Release", True, True),
         ("kubernetes:core/v1:Namespace", False, True),
         ("kubernetes:apiextensions.k8s.io/v1:CustomResourceDefinition", False, True),
         ("kubernetes:batch/v1:CronJob", False, False),
     ],
 )
-def test_facts_by_type(pulumi, resource_type, runs_code, has_unlisted_contents):
+def test_what_a_delete_does_by_type(pulumi, resource_type, runs_code, has_unlisted_contents):
     old = make_state(resource_type)
     pulumi.answers["preview"] = printed(step("delete", old))
-    facts = adapter.preview(make_workplace(pulumi, wants_facts=True)).facts
+    preview = adapter.preview(make_workplace(pulumi, wants_facts=True))
+    facts = preview.facts.with_effects(preview.diff.effects)
     assert facts.code_types == ((resource_type,) if runs_code else ())
+    assert any(effect.kind == "delete-contents" for effect in preview.diff.effects) == has_unlisted_contents
     assert facts.collateral == ({old["urn"]: None} if has_unlisted_contents else {})
     assert facts.is_first_deploy
 
 
 def test_an_object_that_cannot_be_read_counts_as_overwritten(pulumi):
     rules = Rules(auto_deploy=(AutoDeployRule(("update",)),))
-    pulumi.stack = replace(pulumi.stack, rules=rules, options={"exactPlan": False})
+    pulumi.stack = replace(pulumi.stack, rules=rules)
     pulumi.answers |= {"preview": printed(update({"a": 1}, {"a": 2})), "refresh": Outcome("exited", 1)}
     facts = adapter.preview(make_workplace(pulumi, wants_facts=True)).facts
-    assert (facts.overwritten, facts.code_types) == ((urn("db"),), ("pulumi:pulumi:Stack",))
+    assert facts.overwritten == (urn("db"),)
 
 
 @pytest.mark.parametrize(

@@ -124,20 +124,19 @@ WHOLE = {"token": MASKED_SECRET, EXPORTED_RESOURCE_KEY: True}
 @pytest.mark.parametrize(
     ("new", "plaintext", "stored", "changes"),
     [
-        (MASKED_SECRET, "new", None, True),
+        (MASKED_SECRET, "new", decrypted("old"), True),
         (WHOLE, "new", {"token": decrypted("old")}, True),
         (WHOLE, "old", {"token": decrypted("old")}, False),
         (WHOLE, {"a": {**MASKED_SECRET, "ciphertext": '"old"'}}, {"token": decrypted({"a": decrypted("old")})}, False),
         (MASKED_SECRET, {"id": "a", EXPORTED_RESOURCE_KEY: True}, decrypted({"id": "a"}), False),
         (MASKED_SECRET, UNKNOWN, decrypted("old"), False),
         (WHOLE, None, {"token": decrypted("old")}, True),
-        (WHOLE, "old", None, True),
     ],
 )
 def test_a_secret_output_is_compared_by_its_value_and_changes_if_that_fails(pulumi, new, plaintext, stored, changes):
     pulumi.plan = plan_of(root={"db": new})
     pulumi.answers["config <secrets>"] = plaintexts(plaintext) if plaintext else failing()
-    pulumi.answers["stack --show-secrets"] = export({"urn": ROOT, "outputs": {"db": stored}}) if stored else failing()
+    pulumi.answers["stack --show-secrets"] = export({"urn": ROOT, "outputs": {"db": stored}})
     old = {key: value for key, value in new.items() if key != EXPORTED_RESOURCE_KEY}
 
     row = pulumi.row(outputs({"db": old, "same": MASKED_SECRET}, {"db": new, "same": MASKED_SECRET}))

@@ -7,7 +7,7 @@ from typing import Any
 
 from sluiceway.adapters.errors import UnreadableOutput
 from sluiceway.adapters.file_use import FileUse, Mention, mention_values, mention_words
-from sluiceway.adapters.input_files import INSTALLED_DIRECTORIES
+from sluiceway.adapters.input_files import INSTALLED_DIRECTORIES, walk_files
 from sluiceway.adapters.json_trees import as_list, as_mapping, as_string, get_child
 from sluiceway.adapters.pulumi.changes import PlannedChange
 from sluiceway.adapters.pulumi.context import StackContext
@@ -33,7 +33,9 @@ def describe_file_use(
 ) -> FileUse:
     directory = context.project.program_directory
     mentions = [mention for planned in changes for mention in _mention(planned, values, directory)]
-    paths = [directory / path for path in gaps.unhashed_asset_paths if "\0" not in path]
+    paths = []
+    for path in gaps.unhashed_asset_paths:
+        paths += _list_asset_files(directory / path) if "\0" not in path else ()
     if gaps.unstated:
         paths += [*program.sources, *program.file_arguments]
         # The program may pass any of these to a file function.
@@ -52,9 +54,10 @@ def describe_file_use(
         paths=paths,
         unstated=gaps.unstated,
         code=digest_code,
+        code_files=program.sources.keys(),
         sources=program.file_arguments,
         has_unnamed_sources=not program.is_plain_yaml or program.has_computed_paths,
-        exempt=[*context.project.yaml_programs, *program.sources, *_list_stack_files(context)],
+        exempt=[*context.project.yaml_programs, *_list_stack_files(context)],
     )
 
 
@@ -79,6 +82,15 @@ def _mention(planned: PlannedChange, values: PlannedValues, directory: Path) -> 
         old_directory = as_string(get_child(old_inputs, "dir"))
         for text in _list_strings(old_inputs) if not old_directory.startswith("/") else ():
             yield from mention_words(_ABSOLUTE_PATH.sub("", text), directory / old_directory)
+
+
+def _list_asset_files(path: Path) -> list[Path]:
+    """Return all that a deploy uploads, even from a directory that contains the stack."""
+    return (
+        [path]
+        if is_file(path)
+        else list(walk_files(path, lambda child: child.name in (".pulumi", "__pycache__")))
+    )
 
 
 def _list_strings(node: Any) -> Iterator[str]:

@@ -48,7 +48,7 @@ _YAML_PROVIDER_FUNCTION = re.compile(r"fn::(?:invoke|\w[^:]*:.+)", re.IGNORECASE
 _FILE_FUNCTION_CALL = re.compile(
     r"""\b(?:[oO]pen|[rR]ead(?:File|All)\w{0,9}|require|(?P<class>Path))\(\s*+
         ["'`](?P<path>[^"'`\n\0]{1,255}+)["'`]
-        (?(class)\)\.read|(?!\s*+,\s*+(?:mode\s*+=\s*+)?["'][wax]))""",
+        (?(class)\)\.read|(?!\s*+,\s*+(?:mode\s*+=\s*+)?["'][wax][bt+]?["']))""",
     re.VERBOSE,
 )
 _PYTHON_IMPORT = re.compile(r"^[ \t]*+(?:from|import)[ \t]++(\w+)", re.MULTILINE)
@@ -138,7 +138,10 @@ class Program:
     def _read_sources(self, paths: Iterable[Path], suffixes: tuple[str, ...]) -> dict[Path, str]:
         files: set[Path] = set()
         for path in {real_path(path) for path in paths}:
-            files.update([path] if is_file(path) else walk_files(path, self._has_no_sources))
+            if is_file(path):
+                files.add(path)
+            elif not is_installed(path):
+                files.update(walk_files(path, self._has_no_sources))
         return {file: _read_source(file) for file in files if file.suffix in suffixes}
 
     def _has_no_sources(self, directory: Path) -> bool:

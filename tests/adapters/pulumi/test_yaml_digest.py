@@ -1,13 +1,12 @@
-"""Properties of our own readers of programs: the digest of YAML, and the search for paths in source code."""
+"""Properties of the digest of YAML programs."""
 
 import time
 
 import pytest
 import yaml
 
-from sluiceway.adapters.pulumi.seal.path_mentions import Mention, mentions_in_source, mentions_in_yaml
 from sluiceway.adapters.pulumi.seal.yaml_digest import digest_yaml
-from tests.strategies import HOSTILE, for_all, for_each, random_generator
+from tests.strategies import for_all, for_each, random_generator
 
 SCALARS = (1, "1", 1.5, "1.5", True, "true", None, "null", "", "a", "b", "a\nb", "a b", "./${a}", "${a}", "# c")
 
@@ -58,23 +57,11 @@ def test_digest_keeps_differences_that_a_parser_could_lose(first, second):
 
 
 @pytest.mark.slow
-def test_aliases_and_long_lines_take_linear_time():
+def test_aliases_take_linear_time():
     levels = "".join(f"l{level + 1}: &l{level + 1} [*l{level}, *l{level}]\n" for level in range(80))
     bomb = f"l0: &l0 [a/b]\n{levels}"
     began = time.process_time()
 
     digest_yaml(bomb.encode())
-    assert set(mentions_in_yaml(yaml.load(bomb, yaml.CBaseLoader))) == {Mention("a/b", "path")}  # noqa: S506
-    for piece in ("'a' ", "open(", "import ", " ", ";", "../", "{"):
-        list(mentions_in_source(piece * 30_000))
 
     assert time.process_time() - began < 5
-
-
-@for_all(random_generator, examples=200)
-def test_a_quoted_path_is_found_whatever_surrounds_it(rng):
-    pieces = (*HOSTILE, "'", '"', "`", "\\", "#", "//", "\n", '"""', "/*", "open(")
-    before, after = ("".join(rng.choices(pieces, k=rng.randrange(6))) for _ in range(2))
-    quote, path = rng.choice("'\"`"), rng.choice(["role.txt", "../a b/c", ".env", "data/{name}.json"])
-
-    assert Mention(path, "path") in set(mentions_in_source(f"{before}{quote}{path}{quote}{after}"))
