@@ -24,6 +24,7 @@ TOOL_DIRECTORIES = frozenset(
 """Directories that tools fill as they run."""
 
 _STATE_OR_LOCK_FILE = re.compile(r"\.terraform\.lock\.hcl|.*\.tfstate(?:\..*)?", re.DOTALL)
+_SCRIPT_SUFFIXES = (".bash", ".js", ".mjs", ".pl", ".ps1", ".py", ".rb", ".sh", ".sql", ".ts")
 _TOOL_PATH_MARKS = (".terra", ".pulumi", ".tfstate", "__pycache__")
 
 
@@ -101,10 +102,21 @@ class Checkout:
 
     @cached_property
     def claimed(self) -> set[str]:
-        """The tracked files that belong to some stack."""
+        """The tracked files that belong to some stack.
+
+        A script outside of the stacks' directories belongs to none, since any of them may run it.
+        Or else one stack's ``inputs`` would take it out of the approvals of all others.
+        """
         claims = [claim for claims in self._claims_by_stack.values() for claim in claims]
         globs = {claim.glob for claim in claims if not claim.is_loose}
-        return {path for glob in globs for path in self.list_matching(glob)}
+        claimed = {path for glob in globs for path in self.list_matching(glob)}
+
+        directories = {self.at(stack.path) for stack in self.stacks}
+        in_stacks = {path for directory in directories for path in self.list_tracked(directory)}
+        return claimed - set(filter(self._is_script, claimed - in_stacks))
+
+    def _is_script(self, path: str) -> bool:
+        return path.endswith(_SCRIPT_SUFFIXES) or path in self.tracked.executables
 
     @cached_property
     def unrelated(self) -> set[str]:

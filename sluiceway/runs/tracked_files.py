@@ -28,6 +28,7 @@ _CHUNK_BYTES = 1 << 20
 
 # `status` does not look at a file that is marked assume-unchanged or skip-worktree.
 _UNWATCHED_ENTRY = re.compile(rb"\0[a-zS] [^\t]*\t([^\0]*)")
+_EXECUTABLE_ENTRY = re.compile(rb"\0. 100755 [^\t]*\t([^\0]*)")
 _SUBMODULE_ENTRY = re.compile(rb"\0. 160000 [^\t]*\t([^\0]*)")
 
 
@@ -61,6 +62,10 @@ class TrackedFiles:
     @cached_property
     def submodules(self) -> set[str]:
         return _find_entries(_SUBMODULE_ENTRY, self.listing)
+
+    @cached_property
+    def executables(self) -> set[str]:
+        return _find_entries(_EXECUTABLE_ENTRY, self.listing)
 
     def list_within(self, path: str) -> list[str]:
         """Return the file at ``path``, or the files below it. The top is ``.``."""

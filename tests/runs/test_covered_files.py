@@ -63,8 +63,8 @@ def root(original, tmp_path):
     return Path(shutil.copytree(original, tmp_path / "repo"))
 
 
-def open_checkout(root, stack=APP):
-    checkout = Checkout(root, [stack, OTHER], ["docs/**"])
+def open_checkout(root, stack=APP, other=OTHER):
+    checkout = Checkout(root, [stack, other], ["docs/**"])
     with ProcessRunner(environment=ENVIRONMENT, relay=print, shown=print, limit=1) as runner:
         checkout.read(runner)
     return checkout
@@ -104,6 +104,27 @@ def test_a_command_covers_what_a_push_would_scan(root, name, moves, is_committed
     assert (after.digest != before.digest) == moves
     assert after.uncommitted == ((name,) if moves and not is_committed else ())
     assert after.effect.type == "tracked"
+
+
+@pytest.mark.parametrize(
+    ("name", "mode", "moves"),
+    [
+        ("tools/migrate.py", 0o644, True),
+        ("tools/seed", 0o755, True),
+        ("tools/values.yaml", 0o644, False),
+        ("other/run.sh", 0o755, False),
+    ],
+)
+def test_a_script_that_another_stack_lists_stays_covered(root, name, mode, moves):
+    other = replace(OTHER, inputs=("tools/**",))
+    digests = set()
+    for text in ("one", "two"):
+        write(root, name, text)
+        (root / name).chmod(mode)
+        commit(root)
+        digests.add(cover(root, command="make", checkout=open_checkout(root, other=other)).digest)
+
+    assert (len(digests) == 2) == moves
 
 
 def test_a_stated_plan_that_names_no_file_asks_git_nothing(root):
