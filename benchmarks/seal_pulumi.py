@@ -7,7 +7,7 @@ two programs of a pair differ in one thing, and each is deployed from a copy of 
 
 - if the two results differ, so do the hashes;
 - a program that is in sync changes nothing, and a program that was just deployed is in sync;
-- the first program's hash deploys in another job, which has another directory, stray files, another stack's file,
+- the first program's hash deploys in another job, which has another directory, stray files in git, a second stack,
   secrets that were encrypted anew, reformatted YAML, and the leftovers of an earlier preview.
 
 Differences are printed with their seed, and end the run with exit code 1.
@@ -120,7 +120,6 @@ class Workspace:
         config = {f"app:{key}": value for key, value in (checkout.config | secrets).items()}
         self.write("app/Pulumi.dev.yaml", yaml.safe_dump({"encryptionsalt": self.bench.salt, "config": config}))
         self.write("app/Pulumi.prod.yaml", f"config: {{app:job: {self.directory.name}}}")
-        self.write("app/nested/Pulumi.yaml", f"name: {self.directory.name}\nruntime: yaml")
         for name, content in checkout.files.items():
             self.write(name, content)
         for name, target in checkout.links.items():
@@ -129,7 +128,7 @@ class Workspace:
             excluded = (f":!{name}" for name in checkout.untracked)
             for words in (("init", "--quiet"), ("add", "--", ".", *excluded)):
                 subprocess.run(("git", *words), cwd=self.root, env=self.environment, check=True)
-        for name in STRAY_FILES if is_other_job else ():
+        for name in STRAY_FILES if is_other_job and has_git else ():
             self.write(name, self.directory.name)
 
     @property

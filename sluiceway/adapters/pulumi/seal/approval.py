@@ -68,7 +68,7 @@ class Sealer:
         self._values = values
         self._options = options
         self._random_names = random_names
-        self._program = Program(context.project, workplace.root)
+        self._program = Program(context.project, workplace.root, workplace.stack.name or "")
         self._root_pattern = _compile_root_pattern(workplace.root)
 
     def cover(

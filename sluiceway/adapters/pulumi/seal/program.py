@@ -9,6 +9,7 @@ import os
 import re
 from collections.abc import Iterable, Iterator
 from functools import cached_property
+from glob import iglob
 from pathlib import Path
 from typing import Any
 
@@ -44,13 +45,16 @@ _PROGRAM_KEYS = ("config", "configuration", "variables", "resources", "outputs",
 _YAML_FILE_FUNCTION = re.compile(r"fn::(?:readfile|file\w+)", re.IGNORECASE)
 _YAML_PROVIDER_FUNCTION = re.compile(r"fn::(?:invoke|\w[^:]*:.+)", re.IGNORECASE)
 
-# open("a"), Path("a").read_text(), fs.readFileSync("a") and the like, but not open("a", "w").
+# open("a"), Path("a").read_text(), fs.readdirSync("a") and the like, but not open("a", "w").
 _FILE_FUNCTION_CALL = re.compile(
-    r"""\b(?:[oO]pen|[rR]ead(?:File|All)\w{0,9}|require|(?P<class>Path))\(\s*+
-        ["'`](?P<path>[^"'`\n\0]{1,255}+)["'`]
-        (?(class)\)\.read|(?!\s*+,\s*+(?:mode\s*+=\s*+)?["'][wax][bt+]?["']))""",
+    r"""\b(?:[oO]pen|[rR]ead(?:File|All|[dD]ir)\w{0,9}|listdir|glob|(?P<class>Path))\(\s*+
+        f?["'`](?P<path>[^"'`\n]{1,255}+)["'`]
+        (?(class)\)\.(?:read|iterdir|r?glob)|(?!\s*+,\s*+(?:mode\s*+=\s*+)?["'][wax][bt+]?["']))""",
     re.VERBOSE,
 )
+# A part of a path that the program fills in.
+_GAP = re.compile(r"\$?\{[^{}]*\}")
+_LEADING_DIRECTORY = re.compile(rf"\A{_GAP.pattern}/")
 _PYTHON_IMPORT = re.compile(r"^[ \t]*+(?:from|import)[ \t]++(\w+)", re.MULTILINE)
 _READS_ENVIRONMENT = re.compile(r"environ\b|getenv|lookupenv|process\.env", re.IGNORECASE)
 
@@ -58,9 +62,10 @@ _READS_ENVIRONMENT = re.compile(r"environ\b|getenv|lookupenv|process\.env", re.I
 class Program:
     """The code of a project."""
 
-    def __init__(self, project: Project, root: Path) -> None:
+    def __init__(self, project: Project, root: Path, stack_name: str) -> None:
         self._project = project
         self._root = root
+        self._stack_name = stack_name
 
     @property
     def is_plain_yaml(self) -> bool:
@@ -102,17 +107,13 @@ class Program:
 
     @cached_property
     def file_arguments(self) -> set[Path]:
-        """The files and directories that are the literal argument of a file function."""
-        directory = self._project.program_directory
-        paths = set()
-        for argument in self._yaml_file_arguments:
-            if isinstance(argument, str) and "\0" not in argument:
-                paths.add(directory / argument.replace("${pulumi.cwd}", "."))
+        """The files and directories that the argument of a file function names."""
+        arguments = {node for node in self._yaml_file_arguments if isinstance(node, str)}
         for text in self.sources.values():
             names = (match["path"] for match in _FILE_FUNCTION_CALL.finditer(text))
             # An absolute path is a file of the machine, such as a job's token.
-            paths.update(filter(is_file, (directory / name for name in names if name[0] != "/")))
-        return paths
+            arguments.update(name for name in names if not name.startswith("/"))
+        return {path for argument in arguments for path in self._resolve(argument)}
 
     @property
     def has_computed_paths(self) -> bool:
@@ -134,6 +135,19 @@ class Program:
     @property
     def reads_environment(self) -> bool:
         return any(map(_READS_ENVIRONMENT.search, self.sources.values()))
+
+    def _resolve(self, argument: str) -> Iterator[Path]:
+        if "\0" in argument:
+            return
+        directory = self._project.program_directory
+        argument = _LEADING_DIRECTORY.sub("", argument)
+        yield directory / _GAP.sub(lambda _gap: self._stack_name, argument)
+
+        # Without a fixed start, a pattern would match what a job writes into the checkout.
+        pattern = _GAP.sub("*", argument)
+        if "*" in pattern and pattern.partition("*")[0].strip("./"):
+            names = iglob(pattern, root_dir=directory)  # noqa: PTH207 - it may be absolute
+            yield from (directory / name for name in names)
 
     def _read_sources(self, paths: Iterable[Path], suffixes: tuple[str, ...]) -> dict[Path, str]:
         files: set[Path] = set()
