@@ -100,7 +100,7 @@ steps:
     environment: {HELM_KUBEASUSER: no-key}
   - deploy: recorded
     name: approved-without-a-key
-    hash: "ba33b82bc6c89512"  # of the step no-key
+    hash: "2e0fb3b656d847dd"  # of the step no-key
   # A revision that adds an object and a key, and then fails on a name that the cluster refuses.
   - write: failing/Chart.yaml
     text: "{apiVersion: v2, name: cases, version: 1.0.0}"

@@ -108,7 +108,7 @@ steps:
   # HOME names the kubeconfig for the digest of the cluster.
   - deploy: recorded
     stack: masked
-    hash: "00cd91e33087442f"  # of the preview
+    hash: "baeccc3ba96ad851"  # of the preview
     environment: {PASSWORD: hide-password, HOME: home}
   # A take shows no values, so a hash that includes one can't be approved.
   - {edit: unmasked/templates/objects.yaml, old: 'listed: new', new: 'listed: old'}
@@ -116,5 +116,5 @@ steps:
     name: repair
     stack: unmasked
     repair_drift: true
-    hash: "f54cc467f723e52b"  # of a drift check by the account no-key, with the user's key
+    hash: "fec54e5751d0994a"  # of a drift check by the account no-key, with the user's key
     environment: {SLUICEWAY_SEAL_KEY: CANARY-credentials-0123456789abcdefghij}

@@ -90,7 +90,7 @@ def test_an_account_that_may_not_read_the_key_is_told_and_can_bring_its_own(shop
     shop.environment["HELM_KUBEASUSER"] = "robot"
     shop.chart(secret("login", password=f"{SECRET}-two"))
     seen = shop.preview()
-    assert ("does not cover values" in seen.notes, "forbidden" in seen.err) == (True, False)
+    assert (seen.notes, "forbidden" in seen.err) == (NOT_TIED, False)
     own = shop.preview(SLUICEWAY_SEAL_KEY="k" * 32)
     assert own.notes == NOT_TIED
     shop.chart(secret("login", password=f"{SECRET}-three"))

@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
 digest: sha256:5c297b38fdac83c27ef90914a408e48da0028d9553fb6ec874dea88cd2730dbc
-scenario_digest: sha256:ba1dd89bb0d5e8ebe39134b378b74db2
+scenario_digest: sha256:808bd778a7962c41c695908181b6584c
 steps:
 - preview: own-key
   files:

@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: local
 versions: {helm: v3.18.0, helm-diff: v3.15.11, server: v1.34.4}
 digest: sha256:6d00fbd27f61835ae94948049a89c963e80611cd57fd0eaf952f9ac7986a31bd
-scenario_digest: sha256:b2ebacaf15337b16fa02ad92bf99c974
+scenario_digest: sha256:b620ddc2e378c1456a22ddf59c4e8cf4
 steps:
 - preview: preview
   files:

@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
 digest: sha256:41f9acb2c7681e8b8dc90d4b770b767b49e40b18bb52114a105887df452aee0b
-scenario_digest: sha256:ba1dd89bb0d5e8ebe39134b378b74db2
+scenario_digest: sha256:808bd778a7962c41c695908181b6584c
 steps:
 - preview: own-key
   files:

@@ -5,7 +5,7 @@ repository: octo-org/shop
 cluster: local
 versions: {helm: v4.3.0, helm-diff: v3.15.11, server: v1.37.2}
 digest: sha256:9ca1945837ddd9a7dbec0d56909e4051e31a9bfee5a031ecd22d8ffcd82a633d
-scenario_digest: sha256:b2ebacaf15337b16fa02ad92bf99c974
+scenario_digest: sha256:b620ddc2e378c1456a22ddf59c4e8cf4
 steps:
 - preview: preview
   files:

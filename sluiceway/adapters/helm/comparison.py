@@ -31,7 +31,7 @@ Op = Literal["create", "update", "delete", "forget", "same"]
 
 _ManifestsByKey = dict[ManifestKey, ChartManifest]
 
-_MAPS_OF_SCALARS = STRING_MAPS | {
+MAPS_OF_SCALARS = STRING_MAPS | {
     *("options", "parameters", "selector", "volumeAttributes"),
     *("capacity", "hard", "limits", "overhead", "podFixed", "requests"),
     *("default", "defaultRequest", "max", "maxLimitRequestRatio", "min"),
@@ -189,7 +189,7 @@ def _drop_null_fields(node: Any, *, is_map: bool = False) -> Any:
     if not isinstance(node, dict):
         return node
     return {
-        key: _drop_null_fields(child, is_map=key in _MAPS_OF_SCALARS)
+        key: _drop_null_fields(child, is_map=key in MAPS_OF_SCALARS)
         for key, child in node.items()
         if child is not None or is_map
     }

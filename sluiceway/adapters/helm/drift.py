@@ -262,7 +262,8 @@ def _add_repair_effects(
         *deploy_notes(client, readings, forecast),
     )
     effects = (*forecast.effects, *hook_effects.effects)
-    return replace(result, changes=hook_effects.changes, effects=effects, notes=notes)
+    changes = merge_changes(subtract_paths(forecast.changes, result.drift), hook_effects.changes)
+    return replace(result, changes=tuple(changes), effects=effects, notes=notes)
 
 
 def _unrepairable_notes(

@@ -34,6 +34,8 @@ def only(before: str, after: str) -> tuple[str, list[str]]:
         ("x: a", "x: {b: c}", ["x", "x.b"]),
         ("x: [[a]]", "x: [[b]]", ["x[0][0]"]),
         ("x: '1'", "x: 1", ["x"]),
+        ("limits: {memory: 1Gi}", "limits: {memory: 1Gi, cpu: null}", ["limits.cpu"]),
+        ("selector: {a: b}", "selector: {a: b, c: null}", ["selector.c"]),
     ]
 )
 def test_every_leaf_that_differs_is_found(before: str, after: str, paths: list[str]) -> None:

@@ -91,6 +91,14 @@ def test_stored_object_that_the_diff_adds_is_reported_deleted(scene: DriftScene)
     assert scene.drift() == GONE
 
 
+def test_job_with_a_time_to_live_that_has_gone_is_not_drift(scene: DriftScene) -> None:
+    expired = kube_object("Job", "expired", "batch/v1", spec={"ttlSecondsAfterFinished": 0})
+    deleted = kube_object("Job", "deleted", "batch/v1", spec={})
+    scene.release = [expired, deleted]
+    scene.live = [diff_entry("ADD", job) for job in scene.release]
+    assert scene.lines() == ["delete Job.batch/shop/deleted"]
+
+
 def test_deleted_object_is_drift_even_if_the_code_changes_it(scene: DriftScene) -> None:
     scene.plain, scene.code = [diff_entry("MODIFY", OLD, "data.k")], [updated("data.k")]
     scene.live, scene.sides = [diff_entry("ADD", OLD)], [(None, OLD)]

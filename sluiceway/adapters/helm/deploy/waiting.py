@@ -11,7 +11,7 @@ from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.status import StatusRead, is_unrecorded
 from sluiceway.adapters.helm.manifests import ChartManifest
-from sluiceway.adapters.helm.preview.jobs import RERUN_ADVICE
+from sluiceway.adapters.helm.preview.jobs import write_rerun_advice
 from sluiceway.adapters.helm.preview.plan import HelmPlan
 from sluiceway.adapters.helm.preview.readings import ReleaseReadings
 from sluiceway.adapters.kubernetes.objects import LiveObject, ObjectRef, is_built_in
@@ -73,7 +73,8 @@ def wait_for_release(
     was_upgraded = statuses_before is not None
     watch = Watch(awaited, reader, client.workplace.holds_secret, has_changes=was_upgraded)
     try:
-        result = wait_until_running(client.workplace, watch, deadline, RERUN_ADVICE)
+        advice = write_rerun_advice(plan.readings.rendered)
+        result = wait_until_running(client.workplace, watch, deadline, advice)
     except StepFailed as error:
         if reader.is_unrecorded:
             return Deployed()

@@ -73,6 +73,7 @@ def preview_destroy(workplace: Workplace, *, keep: bool = False) -> Preview:
         other_seals=partial(_list_equivalent_seals, key_uids, seal_inputs),
         facts=_collect_facts(client, destroyed) if workplace.wants_facts else None,
         is_free_of_drift=True,
+        expired=tuple(map(delete_change, plan.expired)),
     )
 
 
@@ -87,8 +88,7 @@ def list_changes(target: HelmTarget, plan: DestroyPlan) -> tuple[Change, ...]:
     changes = [
         *forgets,
         *plan.hooks.changes,
-        # A Job counts whether or not it is still there, so that its expiry moves no hash.
-        *map(delete_change, (*plan.lost, *plan.expired)),
+        *map(delete_change, plan.lost),
         Change(release_address(target), RELEASE_TYPE, name, "delete"),
     ]
     return sort_changes(list({change.address: change for change in changes}.values()))

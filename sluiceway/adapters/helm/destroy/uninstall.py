@@ -57,6 +57,8 @@ def destroy(workplace: Workplace, plan: DestroyPlan) -> Deployed:
 def _check_plan_is_current(client: HelmClient, plan: DestroyPlan) -> None:
     def summarise(version: DestroyPlan) -> object:
         state = version.release.state if version.release else None
+        # A Job that expires in the meantime makes no difference.
+        version = replace(version, deleted=[*version.deleted, *version.expired])
         row = list_changes(client.target, version), list_effects(version)
         return state, row, list_seal_inputs(client.target, version)
 

@@ -13,12 +13,16 @@ from functools import cached_property
 from itertools import takewhile
 from typing import Any
 
-from sluiceway.adapters.helm.comparison import covers
+from sluiceway.adapters.helm.comparison import MAPS_OF_SCALARS, covers
 from sluiceway.adapters.helm.manifests import ChartManifest, decode_secret
 from sluiceway.adapters.kubernetes import field_sets
 from sluiceway.adapters.kubernetes.defaults import is_server_default
 from sluiceway.adapters.kubernetes.field_managers import is_deploy_command
-from sluiceway.adapters.kubernetes.helm_ownership import HELM_MANAGER, OWNERSHIP_PATHS
+from sluiceway.adapters.kubernetes.helm_ownership import (
+    HELM_MANAGER,
+    OWNERSHIP_PATHS,
+    is_applied_by_helm,
+)
 from sluiceway.adapters.kubernetes.ignore_differences.paths import IgnoredPaths
 from sluiceway.adapters.kubernetes.list_items import has_duplicate_patch_keys, hashable
 from sluiceway.adapters.kubernetes.managed_fields import (
@@ -77,7 +81,7 @@ class ObjectApply:
 
     @property
     def harmless_nulls(self) -> list[ManifestField]:
-        """The nulls that an apply skips or has made a zero of. The diff plugin removes them."""
+        """The nulls that an apply skips, or that were stored as a zero. Neither is drift."""
         nulls = [field for field in self._unequal_fields if field.manifest_value is None]
         return list(filter(self._has_no_effect, nulls))
 
@@ -85,9 +89,9 @@ class ObjectApply:
         if _is_undeclared_key(field) and not field.in_atomic_list:
             # A patch merges every map, even one that an apply would replace as a whole.
             return not self.is_server_side()
-        is_zero = field.live_value == "0" and _is_owned_only_by_helm(field)
-        is_skipped = field.manifest_value is None and (field.has_owned_parts or is_zero)
-        return is_skipped and self.is_server_side()
+        if _is_zeroed_null(field):
+            return True
+        return field.manifest_value is None and field.has_owned_parts and self.is_server_side()
 
     # Drift
 
@@ -239,6 +243,9 @@ class ObjectApply:
                 and without_helm(field.owners)
                 and not field.has_owned_parts
             ]
+        # A patch removes the zeros that an install has made of nulls.
+        if zeros := list(filter(_is_zeroed_null, self._unequal_fields)):
+            fields = fields if is_applied_by_helm(self.live) else [*fields, *zeros]
         return [] if fields and self.is_patched_blindly else fields
 
     @cached_property
@@ -291,7 +298,8 @@ class ObjectApply:
         }
         dropped = stored_paths - self.declared_paths - _HELM_PATHS
         if not self.is_built_in:
-            return dropped | (nulls & stored_paths) | self.patched_lists
+            nulls -= {field.live_path for field in self.stored_fields} - stored_paths
+            return dropped | nulls | self.patched_lists if self.before else dropped
         dropped |= nulls
         if not self.live.is_secret:
             return dropped
@@ -457,6 +465,12 @@ def without_helm(entries: Iterable[ManagedFieldsEntry]) -> list[ManagedFieldsEnt
 
 def _is_owned_only_by_helm(field: ManifestField) -> bool:
     return bool(field.owners) and not without_helm(field.owners)
+
+
+def _is_zeroed_null(field: ManifestField) -> bool:
+    is_zero = field.manifest_value is None and field.live_value in ("", "0")
+    is_in_map = not MAPS_OF_SCALARS.isdisjoint(field.path[-2:-1])
+    return is_zero and is_in_map and _is_owned_only_by_helm(field)
 
 
 def _is_undeclared_key(field: ManifestField) -> bool:

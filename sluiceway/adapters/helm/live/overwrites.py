@@ -14,6 +14,7 @@ from sluiceway.adapters.helm.live.apply import ObjectApply, without_helm
 from sluiceway.adapters.kubernetes.helm_ownership import is_applied_by_helm
 from sluiceway.adapters.kubernetes.manifest_fields import ManifestField
 from sluiceway.adapters.kubernetes.object_changes import format_paths
+from sluiceway.adapters.kubernetes.objects import as_mapping
 from sluiceway.adapters.kubernetes.old_values import read_old_values
 from sluiceway.model.effects import Effect
 from sluiceway.model.old_values import OldValue, is_same_old_value
@@ -23,7 +24,11 @@ from sluiceway.model.trees import MISSING
 
 def find_overwrite(apply: ObjectApply, *, follows_failure: bool) -> Effect | None:
     """Return what an upgrade undoes in an object of the release, if it forces any conflicts."""
-    fields = [*_find_rewritten_fields(apply), *find_dropped_edits(apply)]
+    fields = [
+        *_find_rewritten_fields(apply),
+        *_find_removed_items(apply),
+        *find_dropped_edits(apply),
+    ]
     if fields:
         shuffled_paths = _find_shuffled_paths(apply)
         fields = [field for field in fields if field.live_path not in shuffled_paths]
@@ -54,6 +59,8 @@ def read_live_values(apply: ObjectApply, live_paths: Iterable[Path]) -> tuple[Ol
 
 def find_dropped_edits(apply: ObjectApply) -> list[ManifestField]:
     """Return the fields that the chart drops, after someone gave them another value."""
+    if not apply.other_entries:
+        return []
     lingering_paths = {field.live_path for field in apply.lingering_fields}
     return [
         replace(field, manifest_value=MISSING)
@@ -80,6 +87,25 @@ def _find_rewritten_fields(apply: ObjectApply) -> list[ManifestField]:
         if covers(paths, field.live_path)
         # Of a map or list that becomes null, only the parts count.
         and not (field.manifest_value is None and field.has_owned_parts)
+    ]
+
+
+def _find_removed_items(apply: ObjectApply) -> list[ManifestField]:
+    """Return the list items that the chart changes, and that someone has removed."""
+
+    def index(fields: Iterable[ManifestField]) -> dict[object, ManifestField]:
+        return {
+            (field.live_path, ascii(as_mapping(field.manifest_value).get("name"))): field
+            for field in fields
+            if field.live_value is MISSING and isinstance(field.live_path[-1], int)
+        }
+
+    missing = index(apply.differing_fields)
+    stored = index(apply.stored_fields) if missing else {}
+    return [
+        field
+        for key, field in missing.items()
+        if key in stored and stored[key].manifest_value != field.manifest_value
     ]
 
 
@@ -120,7 +146,7 @@ def _find_failed_additions(apply: ObjectApply) -> list[Path]:
 
 def _find_reordered_lists(apply: ObjectApply) -> dict[Path, Path]:
     """Return the live path of each list whose order a deploy restores, by its stored path."""
-    if all(field.path == field.live_path for field in apply.stored_fields):
+    if all(field.path == field.live_path for field in apply.rendered_fields):
         return {}
 
     live_indexes: dict[tuple[Path, Path], list[Segment]] = defaultdict(list)

@@ -8,7 +8,7 @@ from sluiceway.adapters.helm.client import HelmClient
 from sluiceway.adapters.helm.live.status import StatusRead
 from sluiceway.adapters.helm.manifests import ChartManifest
 
-RERUN_ADVICE = (
+_RERUN_ADVICE = (
     "It does not run again by itself: fix the cause, delete the Job, and deploy. If the chart "
     "stays the same, that needs `sluiceway drift` and --repair-drift."
 )
@@ -25,6 +25,12 @@ class JobReport:
 
 def is_plain_job(manifest: ChartManifest) -> bool:
     return manifest.is_job and not manifest.is_hook
+
+
+def write_rerun_advice(manifests: Sequence[ChartManifest]) -> str:
+    if any(is_plain_job(manifest) and manifest.object.deletes_itself for manifest in manifests):
+        return f"{_RERUN_ADVICE} A Job with a time to live runs only with the next upgrade."
+    return _RERUN_ADVICE
 
 
 def start_reading_jobs(client: HelmClient, stored: Sequence[ChartManifest]) -> StatusRead | None:
@@ -62,5 +68,5 @@ def report_on_jobs(
 
     note = f"not running: {causes}"
     if failed_jobs:
-        note += f". {RERUN_ADVICE.removesuffix('.')}"
+        note += f". {write_rerun_advice(rendered).removesuffix('.')}"
     return JobReport((note,), running=False if client.target.wait else None)
