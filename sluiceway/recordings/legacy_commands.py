@@ -37,7 +37,6 @@ _RECENTLY_ADDED_COMMANDS = (
     "git * ls-files *",
     "sops decrypt *",
     "* state pull -no-color*",
-    "pulumi preview --show-secrets *",
     "pulumi stack export --show-secrets *",
 )
 """Globs for those that a recording with a scenario digest may lack too."""

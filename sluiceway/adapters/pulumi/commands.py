@@ -88,12 +88,6 @@ def event_log_path(plan: Path) -> Path:
     return plan.with_name(f"{plan.name}-events")
 
 
-def preview_with_secrets(workplace: Workplace, config_file: Path | None) -> Command:
-    """Return a preview that prints the secrets which objects have now. It writes no file."""
-    command = _stack_command(workplace, "preview", "--show-secrets", "--json", refresh=True)
-    return silence(_add_config_file(command, config_file))
-
-
 def diff(workplace: Workplace, config_file: Path | None) -> Command:
     """Return the preview for the user. It omits outputs, which may be unmarked secrets."""
     command = _stack_command(workplace, "preview", "--diff", "--suppress-outputs")

@@ -1,7 +1,7 @@
 """Reads what the changed keys hold before a deploy, and which of them were changed by hand.
 
 The events blank out secrets, and a ciphertext differs each time. So if a changed key holds a
-secret, one more command prints it. The values stay in memory.
+secret, one more command decrypts the state. No JSON of Pulumi has a secret that a refresh has read.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -11,12 +11,11 @@ from typing import Any, NamedTuple
 from sluiceway.adapters.base import Workplace
 from sluiceway.adapters.errors import StepFailed
 from sluiceway.adapters.exits import abnormal_end_reason, succeeded
-from sluiceway.adapters.json_trees import Tree, as_string
-from sluiceway.adapters.pulumi import commands
+from sluiceway.adapters.json_trees import Tree, as_list, as_string
 from sluiceway.adapters.pulumi.changed_keys import ChangedKey
 from sluiceway.adapters.pulumi.context import StackContext
 from sluiceway.adapters.pulumi.output.decryption import reveal
-from sluiceway.adapters.pulumi.output.events import EventStream, Step
+from sluiceway.adapters.pulumi.output.events import Step
 from sluiceway.adapters.pulumi.output.properties import has_secret
 from sluiceway.adapters.pulumi.output.resource_options import ObjectKey, ResourceOptions
 from sluiceway.adapters.pulumi.output.state import parse_resources
@@ -43,13 +42,6 @@ class _Values(NamedTuple):
     output: Any
 
 
-class _History(NamedTuple):
-    """A resource in the state, and after a refresh. Without a refresh both are the same."""
-
-    stored: Tree
-    live: Tree
-
-
 class OldValueReader:
     """Reads the old side of the changes of one preview."""
 
@@ -63,69 +55,52 @@ class OldValueReader:
         self._workplace = workplace
         self._context = context
         self._options = options
-        self._refreshed = _index_refreshes(steps)
+        refreshes = [step for step in steps if step.op == "refresh"]
+        self._refreshes = {_identify(step.new): step for step in refreshes if step.new}
         self._missing_urns = {
-            step.urn
-            for step in steps
-            if step.op == "refresh" and not (step.new or step.old.get("delete"))
+            step.urn for step in refreshes if not step.new and not step.old.get("delete")
         }
 
     def read(self, change: Change, step: Step, keys: Sequence[ChangedKey]) -> tuple[OldValue, ...]:
+        refresh = self._refreshes.get(_identify(step.old))
+        stored_state = refresh.old if refresh else step.old
         old_values = []
         for key in dict.fromkeys(keys):
-            if not key.known_path:
+            path = key.known_path
+            if not path:
                 setting = read_setting(key.text, step.old, self._options.stored(step))
                 old_values.append(OldValue(key.text, setting))
             elif key.text not in change.computed_keys:
-                stored, live = self._read_values(step, key.known_path)
-                is_reset = not step.is_root and stored.input == _get(step.new, key.known_path).input
-                old_values += [OldValue(key.text, value, is_reset) for value in live]
+                values = list(_get(step.old, path))
+                if has_secret(values):
+                    values += _get(self._decrypted.get(_identify(stored_state), {}), path)
+                is_kept = _get(stored_state, path).input == _get(step.new, path).input
+                is_reset = is_kept and not step.is_root and not has_secret(values)
+                old_values += [OldValue(key.text, value, is_reset) for value in values]
         return tuple(old_values)
 
     def find_undone(self, change: Change, step: Step, keys: Sequence[ChangedKey]) -> list[Effect]:
         """Return the changes by hand that are undone. Only a preview that refreshes sees them."""
         if change.op == "create" and step.urn in self._missing_urns:
             return [Effect("recreate", change.address, change.type)]
-        if step.op not in ("update", "replace") or not self._refreshed:
+        refresh = self._refreshes.get(_identify(step.old))
+        if refresh is None or step.op not in ("update", "replace"):
             return []
 
-        paths = []
-        for key in keys:
-            if key.known_path and key.text not in change.computed_keys:
-                stored, live = self._read_values(step, key.known_path)
-                if not has_secret([*stored, *live]) and not _are_same(stored, live):
-                    paths.append(key.text)
-        effect = Effect("overwrite", change.address, change.type, paths=sorted_unique(paths))
-        return [effect] if paths else []
-
-    def _read_values(self, step: Step, path: Path) -> tuple[_Values, _Values]:
-        """Return a key's stored values and its live ones."""
-        object_key = ObjectKey(step.old_urn, step.old_id)
-        history = self._refreshed.get(object_key, _History(step.old, step.old))
-        if any(has_secret(list(_get(state, path))) for state in history):
-            history = self._revealed.get(object_key, history)
-        return _get(history.stored, path), _get(history.live, path)
+        stated_keys = [key for key in keys if key.text not in change.computed_keys]
+        paths = sorted_unique(key.text for key in stated_keys if _has_drifted(refresh, key))
+        return [Effect("overwrite", change.address, change.type, paths=paths)] if paths else []
 
     @cached_property
-    def _revealed(self) -> dict[ObjectKey, _History]:
-        """Each resource with its secrets. The state lacks those that were changed by hand."""
-        workplace = self._workplace
-        if self._refreshed:
-            command = commands.preview_with_secrets(workplace, self._context.config_file)
-            outcome = workplace.runner.run(command)
-        else:
-            outcome = self._context.export_decrypted(workplace)
+    def _decrypted(self) -> dict[ObjectKey, Tree]:
+        """Each resource of the state, with its secrets."""
+        outcome = self._context.export_decrypted(self._workplace)
         if not succeeded(outcome):
-            reason = abnormal_end_reason(outcome, "reading the secrets", "pulumi")
+            reason = abnormal_end_reason(outcome, "pulumi stack export", "pulumi")
             raise StepFailed(reason or _SECRETS_UNREADABLE)
-
-        if self._refreshed:
-            histories = _index_refreshes(EventStream.parse(outcome.stdout, "").finished)
-        else:
-            # A recording of an earlier release answers with nothing.
-            resources = parse_resources(outcome.stdout) if outcome.stdout else []
-            histories = {_identify(state): _History(state, state) for state in resources}
-        return {key: _History(*reveal(list(history), {})) for key, history in histories.items()}
+        # A recording of an earlier release answers with nothing.
+        resources = parse_resources(outcome.stdout) if outcome.stdout else []
+        return {_identify(resource): reveal(resource, {}) for resource in resources}
 
 
 def read_drifted_values(step: Step, keys: Iterable[ChangedKey]) -> Iterator[OldValue]:
@@ -135,13 +110,13 @@ def read_drifted_values(step: Step, keys: Iterable[ChangedKey]) -> Iterator[OldV
             yield OldValue(key.text, value, is_reset=True)
 
 
-def _index_refreshes(steps: Iterable[Step]) -> dict[ObjectKey, _History]:
-    refreshes = (step for step in steps if step.op == "refresh")
-    return {_identify(step.new): _History(step.old, step.new) for step in refreshes}
-
-
-def _are_same(first: _Values, second: _Values) -> bool:
-    return is_same_old_value(list(first), list(second))
+def _has_drifted(refresh: Step, key: ChangedKey) -> bool:
+    if not key.known_path:
+        return False
+    stored, live = (list(_get(state, key.known_path)) for state in (refresh.old, refresh.new))
+    if has_secret([stored, live]):
+        return key.known_path[0] in as_list(refresh.metadata.get("diffs"))
+    return not is_same_old_value(stored, live)
 
 
 def _identify(state: Tree) -> ObjectKey:

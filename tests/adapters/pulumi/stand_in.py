@@ -123,7 +123,7 @@ class Pulumi:
         return cls(World(root), {"version": "v3.274.1\n", "config": "{}", "stack": export()})
 
     def start(self, command):
-        flags = {"--refresh", "--diff", *(["--show-secrets"] if command.argv[1] != "config" else [])}
+        flags = {"--refresh", "--diff", *(["--show-secrets"] if command.argv[1] == "stack" else [])}
         key = " ".join((command.argv[1], *(word for word in command.argv if word in flags)))
         key += " <secrets>" if command.argv[-1].endswith("/secrets.json") else ""
         self.calls[key] = command
