@@ -11,7 +11,7 @@ from tests.live.repo import ROOT
 pytestmark = pytest.mark.live
 
 
-def test_a_short_run_of_the_oracle_finds_no_difference() -> None:
+def test_pairs_with_different_results_have_different_hashes() -> None:
     need()
     argv = [sys.executable, ROOT / "benchmarks/seal_pulumi.py", "--seed=5", "--pairs=2", f"--version={LIVE}"]
 
