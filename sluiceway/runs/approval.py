@@ -55,7 +55,7 @@ def matches_approval(
         return True
 
     # Other keys come last, because the adapter may have to run commands to get them.
-    if preview.other_seals is None or not diff.has_work:
+    if preview.other_seals is None or not (diff.has_work or diff.effects):
         return False
     changes = (*diff.changes, *diff.drift)
     with job.open_workplace(stack, stack.preview_timeout, private, result.settings) as workplace:

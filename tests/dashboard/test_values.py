@@ -9,10 +9,11 @@ import pytest
 from sluiceway.adapters.base import Preview, Workplace
 from sluiceway.adapters.kubernetes.digests import SealInput, seal_objects
 from sluiceway.model.changes import Diff
+from sluiceway.model.effects import Effect
 from sluiceway.model.results import DriftFound
 from tests.dashboard.github.standin import Person
 from tests.dashboard.world import World
-from tests.fakes import CANARY, UPDATE, FakePlan
+from tests.fakes import CANARY, DELETE, UPDATE, FakePlan
 
 BOX = "**`web`**"
 UNHELD, KEPT = "not all is held yet", "something is kept"
@@ -73,6 +74,29 @@ def test_a_tick_moves_once_and_says_why(  # noqa: PLR0913, PLR0917 - three fixtu
     ada.tick(1, BOX)
     assert (world.after_edit().code, world.records("web")) == (0, ["error", "success"])
     assert "cover" not in world.row("web").text()
+
+
+def test_a_tick_that_moved_says_what_is_new(world: World, ada: Person, web: Web) -> None:
+    ticked(world, ada)
+    hook = Effect("run", type="hook", name="@all")
+    world.cluster.adapter.previews["web"] = Preview(Diff("web", (DELETE,), effects=(hook,)))
+    assert (world.after_edit().code, world.cluster.deploys) == (1, [])
+    assert (
+        f"Approved, and no longer planned: update {UPDATE.address}. "
+        f"New since: delete {DELETE.address}, runs hook \\@\u200ball."
+    ) in world.issue().comments[-1].body
+
+
+def test_a_scan_explains_the_lost_tick_of_an_earlier_release(
+    world: World, ada: Person, web: Web, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr("sluiceway.dashboard.body.drawing.VERSION_KEY", "other")
+        ticked(world, ada)
+    web.value = "three"
+    world.push("web")
+    assert world.job("push").code == 0
+    assert "from an earlier release" in world.row("web").text()
 
 
 def test_a_scan_carries_no_tick_over_to_other_values(world: World, ada: Person, web: Web) -> None:
