@@ -76,7 +76,8 @@ def test_a_tick_moves_once_and_says_why(  # noqa: PLR0913, PLR0917 - three fixtu
     assert "cover" not in world.row("web").text()
 
 
-def test_a_tick_that_moved_says_what_is_new(world: World, ada: Person, web: Web) -> None:
+@pytest.mark.usefixtures("web")
+def test_a_tick_that_moved_says_what_is_new(world: World, ada: Person) -> None:
     ticked(world, ada)
     hook = Effect("run", type="hook", name="@all")
     world.cluster.adapter.previews["web"] = Preview(Diff("web", (DELETE,), effects=(hook,)))
