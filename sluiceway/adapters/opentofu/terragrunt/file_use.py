@@ -4,6 +4,7 @@ import os
 import shutil
 import tempfile
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -52,7 +53,8 @@ def describe_file_use(unit: "Unit", environment: Mapping[str, str], use: FileUse
     sources.add_paths([*use.sources, *filter(is_known, data_files)])
 
     exempt = [original for path in use.exempt for original in copy.list_counterparts(path)]
-    return FileUse(
+    return replace(
+        use,
         mentions=covered.mentions,
         paths=[*covered.paths, *covered.export_written()],
         unstated=unstated,
