@@ -78,7 +78,8 @@ def _pull_flags(run: PlanRun) -> dict[str, bool]:
     command = replace(command, argv=(*command.argv[:3], "-no-color", *command.argv[3:]))
     outcome = run.stack.workplace.runner.run(command)
     require_success(command, outcome)
-    return _parse_flags(run, extract_json(outcome))
+    run.pulled_state = extract_json(outcome)
+    return _parse_flags(run, run.pulled_state)
 
 
 def _parse_flags(run: PlanRun, state: bytes) -> dict[str, bool]:

@@ -110,6 +110,8 @@ class PlanRun:
         self.is_replayed = False
         """Whether the output came from a recording. The file is usually empty then."""
         self.is_kept = False
+        self.pulled_state = b""
+        """What ``state pull`` printed, if it ran. Decrypting a state again would be costly."""
 
     def execute(self, *, lock: bool, quiet: bool) -> None:
         """Run ``plan``. With ``quiet``, its errors are not written to the job log."""

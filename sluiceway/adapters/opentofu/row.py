@@ -170,11 +170,13 @@ def _read_lineage(run: PlanRun) -> str:
 
 
 def _pull_lineage(run: PlanRun) -> str:
-    command = run.stack.commands.state_pull()
-    outcome = run.stack.workplace.runner.run(command)
-    require_success(command, outcome)
+    if not run.pulled_state:
+        command = run.stack.commands.state_pull()
+        outcome = run.stack.workplace.runner.run(command)
+        require_success(command, outcome)
+        run.pulled_state = extract_json(outcome)
 
-    lineage = parse_lineage(extract_json(outcome))
+    lineage = parse_lineage(run.pulled_state)
     if lineage is None:
         program = run.stack.commands.tool.program
         raise UnreadableOutput(f"stdout of {program} state pull", "a state with a lineage")

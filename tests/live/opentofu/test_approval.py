@@ -74,7 +74,7 @@ resource "shelf_item" "late" { name = terraform_data.first.id }
 
 def test_job_specific_values_are_excluded_and_named_on_the_row(repo: TofuRepo) -> None:
     repo.environment["SLUICEWAY_SEAL_KEY"] = "a key of our own, long enough to be one"
-    repo.module(SIGNED_IN.replace("true ", "true ${var.build} "), 'variable "build" { default = 1 }')
+    repo.module(SIGNED_IN.replace('"true ', '"true ${var.build} '), 'variable "build" { default = 1 }')
 
     previewed = repo.preview(TF_VAR_token="one", TF_VAR_session=str(repo.machine / "bin"))  # noqa: S106
     assert "can't cover ephemeral values (var.token)" in previewed.notes
