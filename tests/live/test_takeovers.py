@@ -69,7 +69,7 @@ def test_a_takeover_does_not_take_along_what_a_controller_holds(repo: Repo) -> N
         ("""patch configmap c -p '{"data": {"k": "hand"}}'""", "moved", ("web:1", "hand")),
         ("create configmap new --from-literal=k=hand", "moved", ("web:1", "1")),
         ("scale deployment web --replicas=2", "deployed", ("web:2", "1")),
-        ("set image deployment/web '*=web:3'", "deployed", ("web:2", "1")),
+        ("set image deployment/web '*=web:3'", "moved", ("web:3", "1")),
     ],
     ids=["a stated field", "a new object", "an unstated field", "a field on the row"],
 )
