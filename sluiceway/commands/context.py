@@ -120,6 +120,7 @@ class CommandContext(Host):
             wants_values=self.args.values,
             deploys_disabled_by=project.deploys_disabled_by,
             unrelated=tuple(project.config.scan.unrelated),
+            list_all_stacks=project.list_all_stacks,
         )
 
     def open_runner(

@@ -52,6 +52,13 @@ class Project:
     """The ids that ``ignore`` excludes."""
     ids_with_unknown_dependencies: tuple[str, ...] = ()
     """The stacks that may have further dependencies, which only their tool can find."""
+    was_searched: bool = True
+    """False if ``stacks`` has only those of the config file."""
+
+    def list_all_stacks(self) -> tuple[Stack, ...]:
+        """Search for the stacks that need no entry, unless that was done."""
+        discovered = None if self.was_searched else discover(self.root)
+        return discovered.stacks if isinstance(discovered, Discovered) else self.stacks
 
     @property
     def deploys_disabled_by(self) -> str:
@@ -198,6 +205,7 @@ def open_project(args: Arguments, command: str = "", names: Sequence[str] = ()) 
         remarks=discovered.remarks,
         ignored=discovered.ignored,
         ids_with_unknown_dependencies=discovered.ids_with_unknown_dependencies,
+        was_searched=discovered.was_searched,
     )
 
 

@@ -38,6 +38,8 @@ class Discovered:
     """The ids that ``ignore`` excludes."""
     ids_with_unknown_dependencies: tuple[str, ...] = ()
     """The stacks that may have further dependencies, which only their tool can find."""
+    was_searched: bool = True
+    """False if the stacks that need no entry are missing."""
 
 
 def discover(
@@ -84,6 +86,7 @@ def discover(
         ids_with_unknown_dependencies=tuple(
             stack_id for stack_id, declared in dependencies.items() if not declared.is_complete
         ),
+        was_searched=should_search,
     )
 
 

@@ -5,7 +5,7 @@ Paths are relative to the top of the checkout, or without git to the project's r
 
 import os
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from functools import cached_property
 from pathlib import Path
 from threading import Lock
@@ -35,10 +35,15 @@ def is_state_or_lock_file(name: str) -> bool:
 class Checkout:
     """It is read once, because deploys and the tools' own ``init`` rewrite tracked files."""
 
-    def __init__(self, root: Path, stacks: Sequence[Stack], unrelated: Sequence[str]) -> None:
+    def __init__(
+        self,
+        root: Path,
+        stacks: Sequence[Stack] | Callable[[], Sequence[Stack]],
+        unrelated: Sequence[str],
+    ) -> None:
         self.root = real_path(root)
         self._git_top = find_checkout_top(root)
-        self.stacks = stacks
+        self._stacks = stacks
         self._unrelated_globs = unrelated
         self._tracked: TrackedFiles | None = None
         self._lock = Lock()
@@ -50,6 +55,11 @@ class Checkout:
             if self._tracked is None:
                 top = self._git_top
                 self._tracked = read_tracked_files(runner, top) if top else TrackedFiles()
+
+    @cached_property
+    def stacks(self) -> Sequence[Stack]:
+        """All stacks of the project, whichever the job works on. Finding them may take a search."""
+        return self._stacks() if callable(self._stacks) else self._stacks
 
     @property
     def is_read(self) -> bool:

@@ -93,6 +93,8 @@ class Job:
     """Checks whether this job may start a stack's tool to read its outputs."""
     unrelated: tuple[str, ...] = ()
     """The globs of ``scan.unrelated``."""
+    list_all_stacks: Callable[[], Sequence[Stack]] | None = None
+    """Adds the found stacks that ``stacks`` may lack. Their files are not shared files."""
 
     # These are fields so that the copies made by replace() share them.
     outputs: OutputTracker = field(default_factory=OutputTracker, repr=False)
@@ -121,7 +123,7 @@ class Job:
     def _checkout(self) -> Checkout:
         if Checkout not in self._adapter_cache:
             self._adapter_cache.setdefault(
-                Checkout, Checkout(self.root, self.stacks, self.unrelated)
+                Checkout, Checkout(self.root, self.list_all_stacks or self.stacks, self.unrelated)
             )
         checkout: Checkout = self._adapter_cache[Checkout]
         return checkout
