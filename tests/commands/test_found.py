@@ -5,6 +5,8 @@ from xml.etree.ElementTree import fromstring
 
 import pytest
 
+from sluiceway.commands.arguments import Arguments
+from sluiceway.commands.project import open_project
 from sluiceway.model.changes import Change
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import Failure
@@ -109,3 +111,13 @@ def test_config_in_a_parent_directory_is_suggested(program):
         "is not read: if it applies to these stacks, pass that directory as --root"
         in program("preview", "--root=infra").err
     )
+
+
+@pytest.mark.usefixtures("pulumi")
+def test_a_job_for_one_entry_can_still_list_the_found_stacks(program):
+    (program.root / "sluiceway.yaml").write_text("stacks: [{path: web, tool: fake}]")
+
+    project = open_project(Arguments(root=program.root), names=["web"])
+
+    assert [stack.id for stack in project.stacks] == ["web"]
+    assert [stack.id for stack in project.list_all_stacks()] == ["infra:dev", "web"]
