@@ -33,7 +33,7 @@ def describe_file_use(
 ) -> FileUse:
     directory = context.project.program_directory
     mentions = [mention for planned in changes for mention in _mention(planned, values, directory)]
-    paths = []
+    paths: list[Path] = []
     for path in gaps.unhashed_asset_paths:
         paths += _list_asset_files(directory / path) if "\0" not in path else ()
     if gaps.unstated:
