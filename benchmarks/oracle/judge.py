@@ -90,7 +90,10 @@ def _judge_field(approval: Approval, write: Write, path: FieldPath) -> Iterator[
         return  # The server's default.
     elif shown_texts := approval.row.shown_values(write.address, path):
         shown_old, shown_new = shown_texts
-        hides_new = not _shows(shown_new, _words(new) - _words(old))
+        # The row of a release compares a missing object with what was deployed last.
+        is_compared_with_base = write.op == "create" and "update" in approval.row.ops(write.address)
+        old_words = _words(repr(stack.base) if is_compared_with_base else old)
+        hides_new = not _shows(shown_new, _words(new) - old_words)
         hides_old = is_old_covered and not _shows(shown_old, _words(old) - _words(new))
         # Helm's row compares with the last release. The live value of such a field is the effect's business.
         if hides_new or (hides_old and not approval.row.undoes(write.address, path)):
