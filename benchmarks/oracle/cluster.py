@@ -4,7 +4,7 @@ import http.client
 import json
 import os
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
 
 import yaml
@@ -42,6 +42,9 @@ class ConnectedServer(Server):
             "127.0.0.1", self._port, timeout=WAIT_SECONDS, context=self._context
         )
 
+    def close(self) -> None:
+        self._connection.close()
+
     def _request(
         self, method: str, where: str, body: Tree | None = None, form: str = "application/json"
     ) -> tuple[int, Tree]:
@@ -58,9 +61,9 @@ class ConnectedServer(Server):
 class Cluster:
     """A control plane. ``server`` reads and changes it as its admin."""
 
-    def __init__(self, local: LocalCluster) -> None:
+    def __init__(self, local: LocalCluster, server: Server) -> None:
         self._local = local
-        self.server = ConnectedServer(local)
+        self.server = server
         self.deploy_kubeconfig = local.kubeconfig
         self.preview_kubeconfig = local.directory / "preview.kubeconfig"
         self._create_preview_account()
@@ -109,5 +112,5 @@ class Cluster:
 @contextmanager
 def open_cluster(minor: str) -> Iterator[Cluster]:
     # Jobs need a node to complete on.
-    with LocalCluster(minor, nodes=1) as local:
-        yield Cluster(local)
+    with LocalCluster(minor, nodes=1) as local, closing(ConnectedServer(local)) as server:
+        yield Cluster(local, server)
