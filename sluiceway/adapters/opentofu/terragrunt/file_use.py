@@ -1,13 +1,12 @@
 """Turns the files that the plan of a copy uses into those of its unit, and adds the unit's own."""
 
 import os
+import secrets
 import shutil
-import tempfile
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from sluiceway.adapters.file_use import FileUse, Mention, mention_words
 from sluiceway.adapters.input_files import digest_files, walk_files
@@ -16,17 +15,15 @@ from sluiceway.adapters.opentofu.code.modules import list_file_names
 from sluiceway.adapters.opentofu.terragrunt.approval import digest_unit, list_unrendered_files
 from sluiceway.adapters.opentofu.terragrunt.files import is_known, list_words
 from sluiceway.adapters.opentofu.terragrunt.hooks import READ_CONFIG, may_call_run_cmd
+from sluiceway.adapters.opentofu.terragrunt.unit import Unit
 from sluiceway.adapters.opentofu.terragrunt.working_copy import is_written_by_tool, walk_copy
-
-if TYPE_CHECKING:
-    from sluiceway.adapters.opentofu.terragrunt.unit import Unit
 
 # ruff: noqa: PTH112, PTH113, PTH208 - Path's own methods raise for strings that are no paths
 
 _MAX_TEXT_BYTES = 1 << 20
 
 
-def describe_file_use(unit: "Unit", environment: Mapping[str, str], use: FileUse) -> FileUse:
+def describe_file_use(unit: Unit, environment: Mapping[str, str], use: FileUse) -> FileUse:
     """``use`` is what the OpenTofu adapter says about the copy."""
     files, copy = unit.files, unit.copy
     rereads = "apply" in unit.wrapped_subcommands
@@ -69,7 +66,7 @@ def describe_file_use(unit: "Unit", environment: Mapping[str, str], use: FileUse
 class _Translator:
     """Collects what paths in the copy stand for. Other paths stay as they are."""
 
-    def __init__(self, unit: "Unit", use: FileUse) -> None:
+    def __init__(self, unit: Unit, use: FileUse) -> None:
         self._unit = unit
         self._copy = unit.copy
         self._exempt = set(use.exempt)
@@ -127,7 +124,8 @@ class _Translator:
         if not self._written:
             return []
         wrapping = self._unit.wrapping
-        directory = Path(tempfile.mkdtemp(dir=wrapping.scratch))
+        directory = wrapping.scratch / f"written-{secrets.token_hex(8)}"
+        directory.mkdir()
         for file in self._written:
             is_beside_code = file.is_relative_to(self._copy.directory)
             name = file.relative_to(
@@ -203,7 +201,7 @@ class _Translator:
         return path.is_relative_to(self._copy.top) and not is_fetched
 
 
-def digest_originals(unit: "Unit") -> str:
+def digest_originals(unit: Unit) -> str:
     """Digest what an apply reads or copies again, as it does if it goes through Terragrunt."""
     files = unit.files
     if "apply" not in unit.wrapped_subcommands:

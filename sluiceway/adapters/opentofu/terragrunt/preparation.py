@@ -27,6 +27,7 @@ from sluiceway.adapters.opentofu.terragrunt.dependencies import Source, Sources
 from sluiceway.adapters.opentofu.terragrunt.files import UnitFiles, find_config
 from sluiceway.adapters.opentofu.terragrunt.hooks import find_hooks
 from sluiceway.adapters.opentofu.terragrunt.rendered import Rendered, needs_rendering
+from sluiceway.adapters.opentofu.terragrunt.root_module import as_root_module
 from sluiceway.adapters.opentofu.terragrunt.secret_inputs import list_secret_inputs
 from sluiceway.adapters.opentofu.terragrunt.states import (
     list_objects,
@@ -91,7 +92,7 @@ def read_source(workplace: Workplace) -> Source:
     unit = workplace.job_cache.get(("unit", workplace.stack.id)) or _prepare_for_state(workplace)
     source = Source(workplace.stack, Outputs({}, is_deployed=False))
     if unit is not None:
-        outputs, state = read_state(unit.as_root_module(workplace))
+        outputs, state = read_state(as_root_module(unit, workplace))
         has_plain_backend = _has_plain_backend(unit.files)
         answer = Answer(
             unit.relative_directory, as_mapping(state.get("outputs")), has_plain_backend

@@ -20,6 +20,7 @@ from sluiceway.adapters.opentofu.code.shared_states import (
     identify_state,
 )
 from sluiceway.adapters.opentofu.terragrunt.dependencies import Source
+from sluiceway.adapters.opentofu.terragrunt.root_module import as_root_module
 from sluiceway.adapters.opentofu.terragrunt.unit import Unit
 from sluiceway.adapters.opentofu.tools import TERRAGRUNT, TOOLS
 from sluiceway.model.reasons import Reason
@@ -32,7 +33,7 @@ _UNSAVED_STATE = "errored.tfstate"
 
 def require_lasting_state(workplace: Workplace, unit: Unit) -> str:
     """Refuse a state that would go with the working copy. Return its location for the seal."""
-    copy = unit.as_root_module(workplace)
+    copy = as_root_module(unit, workplace)
     module = Module(copy.directory, TOOLS[copy.stack.tool].suffixes)
     backend_type, settings = resolve_backend(copy.stack, module, copy.environment)
 
@@ -60,7 +61,7 @@ def require_lasting_state(workplace: Workplace, unit: Unit) -> str:
 
 
 def register_state(workplace: Workplace, unit: Unit) -> None:
-    copy = unit.as_root_module(workplace)
+    copy = as_root_module(unit, workplace)
     identity = identify_state(copy.stack, copy.root, copy.environment)
     workplace.job_cache["state", workplace.stack.id] = identity
 

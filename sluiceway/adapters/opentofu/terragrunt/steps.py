@@ -13,12 +13,13 @@ from sluiceway.adapters.opentofu.adapter import OpenTofuAdapter
 from sluiceway.adapters.opentofu.code.shared_states import require_unused_state
 from sluiceway.adapters.opentofu.terragrunt.file_use import digest_originals
 from sluiceway.adapters.opentofu.terragrunt.preparation import prepare, read_source
+from sluiceway.adapters.opentofu.terragrunt.root_module import UnitRunner, as_root_module
 from sluiceway.adapters.opentofu.terragrunt.states import (
     require_no_copied_state,
     require_own_state,
     rescue_unsaved_state,
 )
-from sluiceway.adapters.opentofu.terragrunt.unit import Unit, UnitRunner
+from sluiceway.adapters.opentofu.terragrunt.unit import Unit
 from sluiceway.adapters.opentofu.tools import TERRAGRUNT, TOOLS
 from sluiceway.model.changes import Diff
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
@@ -61,7 +62,7 @@ def check_drift(workplace: Workplace, result: Preview) -> DriftFound | CannotChe
     if isinstance(result, drift.PreviewWithDrift):
         return drift.check_drift(workplace, result)
     unit = workplace.job_cache["unit", workplace.stack.id]
-    return drift.check_drift(unit.as_root_module(workplace), result)
+    return drift.check_drift(as_root_module(unit, workplace), result)
 
 
 def show_tool_diff(workplace: Workplace) -> ToolDiff:
@@ -90,7 +91,7 @@ def find_unstable_value(workplace: Workplace, plan: Plan) -> Failure | None:
     except StepFailed:
         # The deploy is refused anyway. This check would only have given a better reason.
         return None
-    return OpenTofuAdapter(unit.program.tool).chance(unit.as_root_module(workplace), plan)
+    return OpenTofuAdapter(unit.program.tool).chance(as_root_module(unit, workplace), plan)
 
 
 def _run(
@@ -98,7 +99,7 @@ def _run(
     unit: Unit,
     step: Callable[[OpenTofuAdapter, Workplace], _Result | Failure],
 ) -> _Result:
-    copy = unit.as_root_module(workplace)
+    copy = as_root_module(unit, workplace)
     result = step(OpenTofuAdapter(unit.program.tool), copy)
     if not isinstance(result, Failure):
         return result
