@@ -76,7 +76,9 @@ def explain_mismatch(
     if difference is None and may_have_drift:
         summary += f" {REPAIR_HINT}"
 
-    if difference is None and (row.state == "in-sync" or approved == diff_hash(Diff(row.stack))):
+    # Without a seal on both sides, nothing that the rows hide can be the cause.
+    is_or_was_in_sync = row.state == "in-sync" or approved == diff_hash(Diff(row.stack))
+    if difference is None and (is_or_was_in_sync or not (preview and preview.seals)):
         causes = []
     elif difference is not None and difference.is_of_earlier_release:
         causes = [EARLIER_RELEASE]
@@ -104,10 +106,9 @@ def _list_causes(
         yield from name(
             "`set` reads values that may have changed since the approval", _list_set_sources(stack)
         )
-    # Such a value can also decide whether an object changes at all.
-    yield from name(
-        "The hash covers values that can differ from job to job", seals.varying if seals else ()
-    )
+        yield from name(
+            "The hash covers values that can differ from job to job", seals.varying if seals else ()
+        )
 
 
 def _list_entries(label: str, entries: Sequence[str]) -> Iterator[str]:
