@@ -17,6 +17,7 @@ from typing import Any
 
 from recorder.writing import dump
 from sluiceway.adapters.errors import StepFailed, UnreadableOutput, returns_failure
+from sluiceway.adapters.file_use import mention_words
 from sluiceway.adapters.helm import errors as helm_failures
 from sluiceway.adapters.helm import manifests, release
 from sluiceway.adapters.helm.chart import charts, semver
@@ -325,6 +326,10 @@ def _git_ignore(data: bytes) -> Iterator[str]:
     yield repr(git_ignore.IgnoreRules().with_file(room(), "").ignores("infra/bin/Debug"))
 
 
+def _command_words(data: bytes) -> Iterator[str]:
+    yield repr(len(list(mention_words(data.decode("utf-8", "surrogateescape"), room()))))
+
+
 def _charts(data: bytes) -> Iterator[str]:
     first, _, second = data.partition(b"\n----\n")
     (room() / "base").mkdir(exist_ok=True)
@@ -429,6 +434,7 @@ READERS = (
     ),
     Reader("pulumi-project", _pulumi_project, _files("examples/*/*/Pulumi.yaml"), quotes=True),
     Reader("git-ignore", _git_ignore, lambda: [b"# c\n/out\n[Bb]in/\n!a/**/b*\n\\#x \n"]),
+    Reader("command-words", _command_words, lambda: [b"cd .. && sh 'a b.sh' $D/x/*.sql | tee -a log >out"]),
     Reader("version-range", _version_range, lambda: iter([b">=1.2 <2 || ~3.x\n1.2.3-rc.1+b", b"1 - 2, ^1\n1.0.0"])),
     Reader("path-glob", _path_glob, lambda: iter([b'spec[*]["a.*"].b[0]'])),
     Reader("proposals", _proposals, _proposal_seeds, quotes=True),

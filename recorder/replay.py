@@ -32,7 +32,7 @@ from sluiceway.recordings import Recording, RecordingError, Replay
 from sluiceway.recordings.paths import ROOT, TMP
 from sluiceway.runs.host import Channel
 
-_KEYS_MISSING_IN_FORMAT_1 = ("context", "workspace")
+_KEYS_MISSING_IN_FORMAT_1 = ("context", "workspace", "effects")
 _LINE_BREAK = re.compile(r"\r\n|\n|\r")
 
 

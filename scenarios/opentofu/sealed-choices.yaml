@@ -12,6 +12,7 @@ stacks:
   - {path: cases, tool: <tool>, options: {localState: true}}
 steps:
   - remove: shop
+  - {write: .gitignore, text: ".terraform*\n*.tfstate*\n"}
   - {write: cases/main.tf, text: '# empty'}
 
   # The choice of a provider reads data and, in JSON, a variable.

@@ -1,6 +1,6 @@
 description: >-
-  What an approval covers besides the row. The plans of three stacks state all that their deploys do, even with a new
-  secret, and the last has all that an approval can't cover.
+  What an approval covers besides the row. The first two stacks have no reason to cover the project's files, the third
+  has a new secret, and the last has all that an approval can't cover.
 example: pulumi-cases
 repository: octo-org/shop
 showInternals: true

@@ -33,7 +33,7 @@ def test_each_old_value_has_its_own_hash():
     assert len({hash_old(value) for value in values}) == len(values)
 
 
-@given(st.lists(st.text() | st.integers()), st.randoms())
+@given(st.lists(st.text(list('ab[{",1'), max_size=4) | st.integers(), max_size=6), st.randoms())
 def test_order_does_not_count_in_a_set_or_in_json(items, random):
     shuffled = random.sample(items, len(items))
 

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from recorder import pins, tools
+from recorder import pins, store, tools
 from recorder.record import volatile
 from recorder.replay import ReplayCache, ReplayResult, replay
 from recorder.rules.loading import DEFAULT_RULES, load_rules
@@ -28,6 +28,7 @@ from sluiceway.reports.junit import rows_junit
 from sluiceway.reports.lines import as_text
 from sluiceway.reports.markdown import rows_markdown
 from sluiceway.reports.text import closing_lines, row_lines
+from sluiceway.runs.rows import seal_row
 from tests.adapters.kubernetes.ignore_differences.test_pasted_paths import check_pasting
 
 HOME = Path(__file__).parents[2]
@@ -213,6 +214,32 @@ def test_values_change_neither_a_hash_nor_a_command(replays: ReplayCache, tool: 
             with_values = replays.get_replay(file, version)
             without = replay(replace(scenario, values=False), with_values.recording)
             assert [row.hash for row in with_values.rows] == [row.hash for row in without.rows], file
+
+
+@pytest.mark.slow
+def test_every_recorded_approval_covers_old_values_and_files(replays: ReplayCache, tool: str, monkeypatch) -> None:
+    """An adapter that learns a new kind of change must not forget its old side."""
+    gaps = []
+
+    def seal_and_check(stack, preview, drift=()):
+        diff = seal_row(stack, preview, drift)
+        if diff.has_work and preview.files is None:
+            gaps.append(f"{file.stem}: the files of {stack.id}")
+        written = {effect.address for effect in diff.effects if effect.kind == "overwrite"}
+        for change in diff.changes:
+            if change.op != "none" and not change.only_stored and set(change.changed_keys) - set(change.computed_keys):
+                written.add(change.address)
+        # The old side of a hook or of a Job that expires is not covered.
+        written -= {effect.address for effect in diff.effects if effect.kind == "run" and tool in ("helm", "kubectl")}
+        covered = {entry.address for entry in (*diff.changes, *diff.drift, *diff.effects) if entry.old_values}
+        gaps.extend(f"{file.stem}: {address}" for address in written - covered)
+        return diff
+
+    monkeypatch.setattr("sluiceway.runs.preview.seal_row", seal_and_check)
+    for file, version in {file: version for file, version in PLAYED if file.parent.name == tool}.items():
+        scenario = replays.get_scenario(file)
+        replay(scenario, store.load(scenario, version))
+    assert gaps == []
 
 
 def test_no_canary_of_a_secret_reaches_the_job_log(played) -> None:

@@ -104,6 +104,8 @@ def test_a_released_snapshot_passes_although_its_repo_shows_values_and_an_update
     new_files = {file.name: file.read_text() for file in directory.iterdir()}
     snapshots.remove(directory / f"{VERSION}.json")
     old_text = (ROOT / "tests/recorder/format_1_snapshots/kubectl/named-lines.json").read_text()
+    # Only the hash is another, because it covers more than that release's did.
+    old_text = old_text.replace("d43fe7251badbded", "7db960904143b438")
     (directory / f"{VERSION}.json").write_text(old_text)
     run(pytester, outcome={"passed": 1})
 

@@ -4,7 +4,7 @@ description: What an approval covers besides the row. The first two stacks have 
 repository: octo-org/shop
 cluster: none
 versions: {pulumi: v3.274.1}
-digest: sha256:1b2f7675f9ca319cd34fd53c04e8ed659d415b0ac88c03f691fbcd1ced3dde6c
+digest: sha256:6817e8917bd173afe3c9da815afb7fda46660a0c477edf52b9fbe7a39679a2d9
 scenario_digest: sha256:578238c275de800d28588d5c9daf3590
 steps:
 - preview: preview
@@ -140,6 +140,10 @@ steps:
     shared/x.txt: |-
       x
   commands:
+  - run: git --no-optional-locks -c safe.directory=<root> -c core.fsmonitor=false ls-files -z --stage -v
+    stdout: "\
+      H 100644 5cfe478283de1be74a9a7eae1b0c935d3996448a 0\t.gitignore\u0000H 100644 1235980b15ccba1d0a1e47a97e4c7acb0315e984 0\tlab/Pulumi.all-stated.yaml\u0000H 100644 1235980b15ccba1d0a1e47a97e4c7acb0315e984 0\tlab/Pulumi.kept-secret.yaml\u0000H 100644 1235980b15ccba1d0a1e47a97e4c7acb0315e984 0\tlab/Pulumi.limits.yaml\u0000H 100644 3ca26a400e6cc57be03920eee37c9186ef28d64b 0\tlab/Pulumi.new-secret.yaml\u0000H 100644 7353c8632cb26c1ac04355bb60e57f8eb4fe4fe8 0\tlab/Pulumi.yaml\u0000H 100644 abc847c474eb717891a5f56d414f6f197da31ff1 0\tlab/__main__.py\u0000H 100644 9796ccc19a97d89b9c2b32ca5f504ae5e5aba7a6 0\tlab/shelf.py\u0000"
+  - run: git --no-optional-locks -c safe.directory=<root> -c core.fsmonitor=false status --porcelain -z --untracked-files=no --no-renames --ignore-submodules=untracked
   - run: pulumi version
     env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
     stdout: &version |
@@ -518,13 +522,6 @@ steps:
               "metadata": {}
           }
       }
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab
-    stdout: &ls-files "\
-      lab/Pulumi.all-stated.yaml\u0000lab/Pulumi.kept-secret.yaml\u0000lab/Pulumi.limits.yaml\u0000lab/Pulumi.new-secret.yaml\u0000lab/Pulumi.yaml\u0000lab/__main__.py\u0000lab/shelf.py\u0000"
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab shared
-    stdout: *ls-files
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab/charts/web
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- shared
   - run: pulumi version
     env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
     stdout: *version
@@ -1833,12 +1830,6 @@ steps:
     in: <root>/lab
     env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
     stdout: *stack
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab
-    stdout: *ls-files
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab shared
-    stdout: *ls-files
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab/charts/web
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- shared
   - run: pulumi stack export --show-secrets --non-interactive --color=never --stack=organization/upstream/closed
     in: <root>/lab
     env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
@@ -2110,49 +2101,4 @@ steps:
           "value": "\"CANARY-credentials-new\"",
           "secret": true
         }
-      }
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab
-    stdout: *ls-files
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab shared
-    stdout: *ls-files
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab/charts/web
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- shared
-  - run: pulumi stack export --show-secrets --non-interactive --color=never --stack=organization/upstream/open
-    in: <root>/lab
-    env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
-    stdout: |
-      {
-          "version": 3,
-          "deployment": {
-              "manifest": {
-                  "time": "<time>",
-                  "magic": "294a449188e3da4517a05ae33e5c1307bbafa419a82735db7986e01d5ec6b1c0",
-                  "version": "v3.274.1"
-              },
-              "secrets_providers": {
-                  "type": "passphrase",
-                  "state": {
-                      "salt": "v1:gN2bQmUqe0Q=:v1:lyFXFZjaNey5fCta:6Z9u3/BWvMfIKJ7zYTcajPg1xZPYNQ=="
-                  }
-              },
-              "resources": [
-                  {
-                      "urn": "urn:pulumi:open::upstream::pulumi:pulumi:Stack::upstream-open",
-                      "custom": false,
-                      "type": "pulumi:pulumi:Stack",
-                      "outputs": {
-                          "login": {
-                              "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
-                              "plaintext": "{\"password\":\"CANARY-credentials-upstream\",\"user\":\"admin\"}"
-                          },
-                          "region": "north"
-                      },
-                      "created": "<time>",
-                      "modified": "<time>",
-                      "sourcePosition": "<position>",
-                      "stackTrace": []
-                  }
-              ],
-              "metadata": {}
-          }
       }

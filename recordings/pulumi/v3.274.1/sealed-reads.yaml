@@ -4,7 +4,7 @@ description: Rare sources of what an approval covers. The hash or a note changes
 repository: octo-org/shop
 cluster: none
 versions: {pulumi: v3.274.1}
-digest: sha256:b96b78a2b0ca7671fc3f0cda67fe0576b0bb20f7f0419a0c0f5be7d2da119f33
+digest: sha256:2b762cd4d3f7072877c0454a228487a41a5718cef9b60a1603edb26aa5ba4cb9
 scenario_digest: sha256:e5fa0c86e38896c70bca602f2a77f23e
 steps:
 - preview: preview
@@ -117,6 +117,10 @@ steps:
         name: asset
         tool: pulumi
   commands:
+  - run: git --no-optional-locks -c safe.directory=<root> -c core.fsmonitor=false ls-files -z --stage -v
+    stdout: "\
+      H 100644 2134956ef216c911f16d24eb3799dd7c1b6a32ce 0\t.gitignore\u0000H 100644 8cbe128061f546d5b654198fa8c262adb2a86795 0\tbackend/.pulumi/meta.yaml\u0000H 100644 97971322714b34b5ca7d6d407c94175efceadecb 0\tbackend/.pulumi/stacks/lab/asset.json\u0000H 100644 4750f8a04902a8d83bdff43fcea98853a8cdb4e7 0\tbackend/.pulumi/stacks/lab/reads.json\u0000H 100644 b3abc95bce31aee4d8936888dead8fb404f04f69 0\tbackend/.pulumi/stacks/lab/upstream.json\u0000H 100644 1235980b15ccba1d0a1e47a97e4c7acb0315e984 0\tlab/Pulumi.asset.yaml\u0000H 100644 a0056b549705157c42e0378c5f38b5d9f775f49e 0\tlab/Pulumi.reads.yaml\u0000H 100644 7353c8632cb26c1ac04355bb60e57f8eb4fe4fe8 0\tlab/Pulumi.yaml\u0000H 100644 0758db687ad012d1d41c7b014daff35cfbe8e4fd 0\tlab/__main__.py\u0000H 100644 c1b0730e0133447badcfd47fd144e254807b06e1 0\tlab/page.html\u0000H 100644 0bddff20755fe938709af4f7774bb530f1ecea40 0\tlab/shelf.py\u0000H 100644 506f0677d5c769443bfd818c05d935ec73adca8f 0\tsluiceway.yaml\u0000"
+  - run: git --no-optional-locks -c safe.directory=<root> -c core.fsmonitor=false status --porcelain -z --untracked-files=no --no-renames --ignore-submodules=untracked
   - run: pulumi version
     env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
     stdout: &version |
@@ -310,9 +314,6 @@ steps:
               "metadata": {}
           }
       }
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab
-    stdout: &ls-files "\
-      lab/Pulumi.asset.yaml\u0000lab/Pulumi.reads.yaml\u0000lab/Pulumi.yaml\u0000lab/__main__.py\u0000lab/page.html\u0000lab/shelf.py\u0000"
   - run: pulumi version
     env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
     stdout: *version
@@ -626,10 +627,6 @@ steps:
     in: <root>/lab
     env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}
     stdout: *stack
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab
-    stdout: *ls-files
-  - run: git -c safe.directory=<root> -c core.fsmonitor=false --literal-pathspecs ls-files -z --recurse-submodules -- lab
-    stdout: *ls-files
   - run: pulumi stack export --show-secrets --non-interactive --color=never --stack=organization/lab/upstream
     in: <root>/lab
     env: {PULUMI_ENABLE_STREAMING_JSON_PREVIEW: 'true', PULUMI_SKIP_UPDATE_CHECK: 'true'}

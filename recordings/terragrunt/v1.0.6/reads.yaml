@@ -4,7 +4,7 @@ description: The files that a unit reads outside its directory, as its paths and
 repository: octo-org/shop
 cluster: none
 versions: {terragrunt: v1.0.6}
-digest: sha256:25802df016a996cb29b89ebd2fef03738e857b6f7d44b3d32fa2f770226b9b01
+digest: sha256:00290da4aa60b2539518a0cf3c6af673fb8bd00ce9a9e77e69f93ccbba50ce8a
 scenario_digest: sha256:3fd6f5d28adabdf2fd2194715fbb358e
 steps:
 - preview: preview
@@ -165,6 +165,10 @@ steps:
       - path: cases/*
         tool: terragrunt
   commands:
+  - run: git --no-optional-locks -c safe.directory=<root> -c core.fsmonitor=false ls-files -z --stage -v
+    stdout: "\
+      H 100644 a58878c258154ed86047192505e37da7e23e16fb 0\tcases/functions/terragrunt.hcl\u0000H 100644 0bd8662132169b441a0a11f4dc2730d58571c03b 0\tcases/hooks-and-arguments/terragrunt.hcl\u0000H 100644 47ca11e7a5789eed00ed9ed2aec7ccf85415e16d 0\tcases/sources/main.tf\u0000H 100644 3d84600a0f56605151ee6b7daa9efa0a243b6fe7 0\tcases/sources/terragrunt.hcl\u0000H 100644 56775b06f21fd73b0566195fab53d1c885b6c473 0\tcases/whole-repo/terragrunt.hcl\u0000H 100644 e69de29bb2d1d6434b8b29ae775ad8c2e48c5391 0\tdata/directory/file.txt\u0000H 100644 e69de29bb2d1d6434b8b29ae775ad8c2e48c5391 0\tdata/found-in-parent.txt\u0000H 100644 884d8dc018bbce5c1e674067946b921150a5b908 0\tlive/app/terragrunt.hcl\u0000H 100644 cfe9f1f7cb3c3280b7e10768d67ca6ce8ef7784d 0\tlive/database/terragrunt.hcl\u0000H 100644 eae9cf083f83db22234fc07d28cb1ee112b6b2ba 0\tlive/network/terragrunt.hcl\u0000H 100644 e69de29bb2d1d6434b8b29ae775ad8c2e48c5391 0\tmodules/beside-module.sh\u0000H 100644 e69de29bb2d1d6434b8b29ae775ad8c2e48c5391 0\tmodules/called-by-module/main.tf\u0000H 100644 c2a1943471ce4785888a11accc38deba3688950b 0\tmodules/caller/main.tf\u0000H 100644 463e6c2ffe182942077ad7dbf0c1532ad67c6765 0\tmodules/part/main.tf\u0000H 100644 a86da8c87c0930e273fb4c377ded06f8f585c5cb 0\troot.hcl\u0000H 100644 e69de29bb2d1d6434b8b29ae775ad8c2e48c5391 0\tscripts/after.sh\u0000H 100644 e69de29bb2d1d6434b8b29ae775ad8c2e48c5391 0\tscripts/before.sh\u0000H 100644 e69de29bb2d1d6434b8b29ae775ad8c2e48c5391 0\tscripts/command.sh\u0000H 100644 e69de29bb2d1d6434b8b29ae775ad8c2e48c5391 0\tscripts/no-list.sh\u0000H 100644 e69de29bb2d1d6434b8b29ae775ad8c2e48c5391 0\tshared/beside-include.sh\u0000H 100644 f5c188507d4356d09c92bf6eaa7c7e5a28365df0 0\tshared/common.hcl\u0000H 100644 fb88c755432c4484ed7030aa921c43b0f7797ffc 0\tsluiceway.yaml\u0000"
+  - run: git --no-optional-locks -c safe.directory=<root> -c core.fsmonitor=false status --porcelain -z --untracked-files=no --no-renames --ignore-submodules=untracked
   - run: terragrunt --version
     stdout: |
       terragrunt version latest
