@@ -81,7 +81,9 @@ def _judge_field(approval: Approval, write: Write, path: FieldPath) -> Iterator[
     approved_object = approval.world.objects.get(write.address)
     approved_old = approved_object.fields.get(path) if approved_object and write.op != "create" else None
 
-    is_old_covered = not stack.resets_count(write.address, path)
+    is_old_covered = not (
+        stack.resets_count(write.address, path) or stack.forgot_count(write.address, path, approved_old)
+    )
     if is_old_covered and without_order(old) != without_order(approved_old):
         yield Violation("other old value", f"{subject}, and at the approval it was {approved_old!r}")
     elif not stack.is_approved_value(write.address, path, new):

@@ -159,6 +159,10 @@ class Stack(ABC):
         is_count = self.places.get("count") == (address, path)
         return is_count and bool(self.base) and "count" not in self.changed_keys()
 
+    def forgot_count(self, address: str, path: FieldPath, approved_old: Any) -> bool:  # noqa: ARG002
+        """Check whether the tool can't tell a new count from a reset, which leaves its old number uncovered."""
+        return False
+
     def is_approved_value(self, address: str, path: FieldPath, value: Any) -> bool:
         """Check whether the approved code can have written this value."""
         if isinstance(value, str):

@@ -10,6 +10,7 @@ from benchmarks.oracle.product import StoryError
 from benchmarks.oracle.stacks.base import Code
 from benchmarks.oracle.stacks.kubernetes import KubernetesStack
 from benchmarks.oracle.stage import Stage, write_files
+from benchmarks.oracle.world import FieldPath
 
 
 class KubectlStack(KubernetesStack):
@@ -32,6 +33,11 @@ class KubectlStack(KubernetesStack):
     def overwrites_anyway(self, key: str) -> bool:
         # The cluster keeps no earlier value. So a field with a new manager is a change by hand, which is an effect.
         return super().overwrites_anyway(key) and key in self._keys_of_others
+
+    def forgot_count(self, address: str, path: FieldPath, approved_old: Any) -> bool:
+        """Once an autoscaler has taken the field, the cluster no longer knows what the stack applied."""
+        is_count = self.places.get("count") == (address, path)
+        return is_count and bool(self.base) and approved_old != self.base["count"]
 
     def change_by_hand(self, key: str, value: Any) -> None:
         super().change_by_hand(key, value)
