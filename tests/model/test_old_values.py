@@ -4,8 +4,6 @@ import json
 from dataclasses import replace
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sluiceway.adapters.base import Preview
 from sluiceway.model.changes import Change, Diff, ShownValue
@@ -13,6 +11,7 @@ from sluiceway.model.effects import Effect
 from sluiceway.model.old_values import OldValue
 from sluiceway.model.sealing import Seals
 from sluiceway.model.sides import MISSING, Sensitive, Unordered
+from tests.strategies import HOSTILE, for_all
 
 UPDATE = Change("a", "t", "a", "update", ("size",))
 SEALS = Seals.keyed("key", {"a": "new", "b": "new"})
@@ -33,9 +32,14 @@ def test_each_old_value_has_its_own_hash():
     assert len({hash_old(value) for value in values}) == len(values)
 
 
-@given(st.lists(st.text(list('ab[{",1'), max_size=4) | st.integers(), max_size=6), st.randoms())
-def test_order_does_not_count_in_a_set_or_in_json(items, random):
-    shuffled = random.sample(items, len(items))
+def shuffled_lists(rng):
+    items = rng.choices([*HOSTILE, "[1]", "{", 1, 2], k=rng.randrange(6))
+    return items, rng.sample(items, len(items))
+
+
+@for_all(shuffled_lists)
+def test_order_does_not_count_in_a_set_or_in_json(lists):
+    items, shuffled = lists
 
     assert hash_old(Unordered(items)) == hash_old(Unordered(shuffled))
     assert hash_old(json.dumps({"a": items, "b": 1})) == hash_old(json.dumps({"b": 1, "a": shuffled}, indent=2))
