@@ -179,14 +179,16 @@ ISSUES = {
     ),
     "issue-pending": Issue(
         "A pending row",
-        "A pending row with an empty box: charts/web, 1 delete in bold, 2 creates, 1 update, and a link to the full "
-        "preview. Below it stands that the Service web will be deleted, then the fold of the three other changes.",
+        "A pending row with an empty box: charts/web, 1 delete in bold, 2 creates, 1 update, 1 effect, and a link to "
+        "the full preview. Below it stand the delete of the Service web and the effect, then the fold of the three "
+        "other changes.",
         _changed,
     ),
     "issue-held": Issue(
         "A pending row with drift",
-        "A pending row with an empty box: app, 3 updates, 3 objects changed outside the code. One fold has the "
-        "updates with their fields, the other who holds which field now: kubectl-patch, kubectl scale, kubectl-set.",
+        "A pending row with an empty box: app, 3 updates, 3 objects changed outside the code, 3 effects. The effects "
+        "undo those changes. One fold has the updates with their fields, the other who holds which field now: "
+        "kubectl-patch, kubectl scale, kubectl-set.",
         _held,
     ),
     "issue-no-box": Issue(
@@ -197,8 +199,8 @@ ISSUES = {
     ),
     "issue-drifted": Issue(
         "A drifted row",
-        "A drifted row with an empty box: charts/web, 4 objects changed outside the code. The fold says that the "
-        "Service is gone, and which fields of the ConfigMap, the Deployment and the Secret were changed.",
+        "A drifted row with an empty box: charts/web, 4 objects changed outside the code, 1 effect. The fold says "
+        "that the Service is gone, and which fields of the ConfigMap, the Deployment and the Secret were changed.",
         _drifted,
     ),
     "issue-deploying": Issue(
@@ -244,8 +246,8 @@ ISSUES = {
     "issue-in-sync": Issue("A row in sync", "A row without a box that has nothing but the stack's id, app.", _in_sync),
     "issue-last-failed": Issue(
         "A row after a failed deploy",
-        "A pending row with an empty box: charts/web, 2 updates. Below it, bold text says that the last deploy failed, "
-        "when, with a link to its run, and why: a field of the Deployment can't be changed in place.",
+        "A pending row with an empty box: charts/web, 2 updates, 1 effect. Below it, bold text says that the last "
+        "deploy failed, when, with a link to its run, and why: a field of the Deployment can't be changed in place.",
         _last_failed,
     ),
     "issue-cleared": Issue(

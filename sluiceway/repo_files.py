@@ -11,6 +11,8 @@ import os
 import stat
 from pathlib import Path
 
+CONFIG_NAMES = ("sluiceway.yaml", "sluiceway.yml")
+
 
 class FileTooLarge(OSError):
     """A file is larger than the caller's limit."""

@@ -69,7 +69,6 @@ def older_argvs(command):
         kubectl.patch(),
         pulumi.whoami(PULUMI),
         pulumi.decrypt(PULUMI, PRIVATE / "secrets"),
-        pulumi.export_for_outputs(PULUMI, "other"),
     ],
     ids=lambda command: " ".join(command.argv[:3]),
 )
@@ -103,6 +102,11 @@ def test_an_older_recording_may_lack_a_command_that_was_added_later(command):
 )
 def test_every_other_command_needs_an_answer(command):
     assert not may_be_missing(command, invocation(command))
+
+
+def test_a_recording_with_a_digest_may_lack_the_decrypted_state():
+    command = pulumi.export_for_outputs(PULUMI, "other")
+    assert may_be_missing(command, invocation(command), has_digest=True)
 
 
 def test_kubectl_did_not_read_the_seal_key():

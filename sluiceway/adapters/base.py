@@ -13,9 +13,8 @@ from typing import Any, Protocol, Self, runtime_checkable
 from sluiceway.adapters.file_use import FileUse
 from sluiceway.model.changes import Change, Diff
 from sluiceway.model.covered_files import CoveredFiles
-from sluiceway.model.effects import sort_effects
 from sluiceway.model.facts import Facts
-from sluiceway.model.hashing import diff_hash
+from sluiceway.model.hashing import diff_hash, seal_diff
 from sluiceway.model.reasons import Reason
 from sluiceway.model.results import CannotCheck, Deployed, DriftFound, Failure, ToolDiff
 from sluiceway.model.rows import Footprint
@@ -90,10 +89,7 @@ class Workplace:
     relay: Callable[[str], None] = lambda _text: None
     """Logs a line like a tool's stderr. This is for tools that report errors on stdout."""
     requests: int = 1
-    """How many concurrent requests the stack's tools may send to a server.
-
-    It is 1 only while recording and replaying, which must run the same commands every time.
-    """
+    """How many requests the tools may send at once. A recording needs 1, to be repeatable."""
     former_repositories: tuple[str, ...] = ()
     """The repository's earlier names, from ``sluiceway.yaml``."""
     scanning: bool = False
@@ -208,18 +204,8 @@ class Preview:
 
     def hash_with(self, drift: tuple[Change, ...] = ()) -> str:
         """Return the hash of a row that has these changes and ``drift``."""
-        return diff_hash(self.seal_diff(drift))
-
-    def seal_diff(self, drift: tuple[Change, ...] = ()) -> Diff:
-        """Return all that the hash of such a row covers."""
-        diff = replace(self.diff, drift=drift, seal="")
-        if not diff.has_work and not (self.upkeep and diff.effects):
-            return replace(diff, effects=())
-
-        files_effects = [self.files.effect] if self.files and self.files.effect else []
-        effects = (*diff.effects, *files_effects)
-        seal = self.seals.over((*diff.changes, *drift), effects, self.files) if self.seals else ""
-        return replace(diff, effects=sort_effects(effects), seal=seal)
+        diff = replace(self.diff, drift=drift)
+        return diff_hash(seal_diff(diff, self.seals, self.files, is_upkeep=self.upkeep))
 
 
 @dataclass(frozen=True, slots=True)

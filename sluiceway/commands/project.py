@@ -13,8 +13,9 @@ from sluiceway.config.discovery import Discovered, discover
 from sluiceway.git_checkout import find_checkout_top, origin_name
 from sluiceway.job_log.log import JobLog, Level
 from sluiceway.model.globs import glob_matches
-from sluiceway.model.stacks import CONFIG_NAMES, Problem, Stack
+from sluiceway.model.stacks import Problem, Stack
 from sluiceway.model.text import format_count, make_visible
+from sluiceway.repo_files import CONFIG_NAMES
 
 if TYPE_CHECKING:
     from sluiceway.recordings import Replay

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from sluiceway.commands.project import Project
 from sluiceway.model.globs import glob_matches, list_fixed_segments
-from sluiceway.model.stacks import CONFIG_NAMES
+from sluiceway.repo_files import CONFIG_NAMES
 from sluiceway.runs.dependencies import find_readers
 from sluiceway.runs.stack_files import FileClaim, list_file_claims
 

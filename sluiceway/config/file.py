@@ -6,8 +6,7 @@ import stat
 from pathlib import Path
 
 from sluiceway.config.document import Finding, Position
-from sluiceway.model.stacks import CONFIG_NAMES
-from sluiceway.repo_files import is_inside, read_first_bytes
+from sluiceway.repo_files import CONFIG_NAMES, is_inside, read_first_bytes
 
 MAX_FILE_BYTES = 4 * 1024 * 1024
 """Enough for about 10,000 stacks."""

@@ -35,7 +35,8 @@ from sluiceway.config.search import AdapterLookup, Search
 from sluiceway.config.setting_keys import find_unusable_literals
 from sluiceway.config.validation_errors import explain_validation_error, list_keys
 from sluiceway.model.paths import Path as KeyPath
-from sluiceway.model.stacks import CONFIG_NAMES, Problem, Stack
+from sluiceway.model.stacks import Problem, Stack
+from sluiceway.repo_files import CONFIG_NAMES
 
 _MAX_LISTED_NAMES = 8
 _Model = TypeVar("_Model", bound=BaseModel)

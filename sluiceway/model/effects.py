@@ -12,7 +12,7 @@ from sluiceway.model.old_values import OldValue
 from sluiceway.model.order import sorted_unique
 from sluiceway.model.text import join_names
 
-__all__ = ["Effect", "EffectKind"]
+__all__ = ["UNLESS_PRESENT", "Effect", "EffectKind", "sort_effects"]
 
 EffectKind = Literal[
     "overwrite",

@@ -11,7 +11,10 @@ from dataclasses import replace
 from typing import Any
 
 from sluiceway.model.changes import Change, Diff, ShownValue, sort_changes
+from sluiceway.model.covered_files import CoveredFiles
+from sluiceway.model.effects import sort_effects
 from sluiceway.model.order import sort_by_code_unit, sorted_unique
+from sluiceway.model.sealing import Seals
 
 _HASH_LENGTH = 16
 
@@ -22,6 +25,19 @@ def diff_hash(diff: Diff) -> str:
     The order of the changes does not matter. Edits and field owners are not hashed.
     """
     return hashlib.sha256(canonical_json(diff)).hexdigest()[:_HASH_LENGTH]
+
+
+def seal_diff(
+    diff: Diff, seals: Seals | None, files: CoveredFiles | None, *, is_upkeep: bool
+) -> Diff:
+    """Complete an adapter's diff to all that the hash covers. Effects need a deploy."""
+    if not diff.has_work and not (is_upkeep and diff.effects):
+        return replace(diff, effects=(), seal="")
+
+    files_effects = [files.effect] if files and files.effect else []
+    effects = (*diff.effects, *files_effects)
+    seal = seals.over((*diff.changes, *diff.drift), effects, files) if seals else ""
+    return replace(diff, effects=sort_effects(effects), seal=seal)
 
 
 def canonical_json(diff: Diff) -> bytes:

@@ -12,7 +12,7 @@ from typing import Any
 from sluiceway.model.sides import Sensitive, Unordered
 from sluiceway.model.trees import MISSING, Float
 
-__all__ = ["OldValue"]
+__all__ = ["OldValue", "is_same_old_value", "serialise_old_values"]
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,8 +8,6 @@ from sluiceway.model.settings import Setting
 
 __all__ = ["AutoDeployRule", "Destination", "Origin", "Problem", "Rules", "Stack"]
 
-CONFIG_NAMES = ("sluiceway.yaml", "sluiceway.yml")
-
 Origin = Literal["entry", "found", "unasked"]
 """How a stack became known.
 

@@ -12,9 +12,9 @@ from threading import Lock
 
 from sluiceway.git_checkout import find_checkout_top
 from sluiceway.model.globs import filter_by_glob, list_fixed_segments
-from sluiceway.model.stacks import CONFIG_NAMES, Stack
+from sluiceway.model.stacks import Stack
 from sluiceway.processes import Runner
-from sluiceway.repo_files import real_path
+from sluiceway.repo_files import CONFIG_NAMES, real_path
 from sluiceway.runs.stack_files import FileClaim, list_file_claims
 from sluiceway.runs.tracked_files import TrackedFiles, digest_ids, read_tracked_files
 
@@ -123,7 +123,7 @@ class Checkout:
 
         directories = {self.at(stack.path) for stack in self.stacks}
         in_stacks = {path for directory in directories for path in self.list_tracked(directory)}
-        return claimed - set(filter(self._is_script, claimed - in_stacks))
+        return {path for path in claimed if path in in_stacks or not self._is_script(path)}
 
     def _is_script(self, path: str) -> bool:
         return path.endswith(_SCRIPT_SUFFIXES) or path in self.tracked.executables

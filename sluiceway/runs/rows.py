@@ -8,7 +8,7 @@ from sluiceway.adapters.base import Preview
 from sluiceway.model.changes import Change, Diff, repeated_address, sort_changes
 from sluiceway.model.effects import Effect
 from sluiceway.model.globs import make_glob
-from sluiceway.model.hashing import diff_hash, drop_shown_values
+from sluiceway.model.hashing import diff_hash, drop_shown_values, seal_diff
 from sluiceway.model.notes import CLUSTER_NOT_TIED, VALUES_NOT_COVERED, Note
 from sluiceway.model.reasons import Reason, unreadable
 from sluiceway.model.results import Failure
@@ -60,7 +60,8 @@ def build_failed_row(stack: Stack, failure: Failure, *, drift: bool = False) -> 
 
 def seal_row(stack: Stack, preview: Preview, drift: tuple[Change, ...] = ()) -> Diff:
     """Return all that the row's hash covers, whichever id the adapter gave its diff."""
-    return replace(preview.seal_diff(drift), stack_id=stack.id)
+    diff = replace(preview.diff, stack_id=stack.id, drift=drift)
+    return seal_diff(diff, preview.seals, preview.files, is_upkeep=preview.upkeep)
 
 
 def add_new_notes(row: Row, notes: Iterable[str]) -> Row:

@@ -15,7 +15,7 @@ from sluiceway.commands.output import Output
 from sluiceway.commands.project import open_project
 from sluiceway.config.discovery import Discovered, discover
 from sluiceway.model.show_values import COMMON_PATHS
-from sluiceway.model.stacks import CONFIG_NAMES
+from sluiceway.repo_files import CONFIG_NAMES
 from sluiceway.workflows import check_workflows
 from tests.adapters.helm.chart.test_proposals import chart
 from tests.adapters.kubectl.manifests.test_inputs import write

@@ -23,9 +23,8 @@ from sluiceway.commands.init.workflow_text import ACTION, BRANCH, job_steps, wor
 from sluiceway.commands.output import Output, write_atomically
 from sluiceway.config.key_types import REPOSITORY
 from sluiceway.git_checkout import default_branch, find_checkout_top, origin_name
-from sluiceway.model.stacks import CONFIG_NAMES
 from sluiceway.model.text import format_count, make_visible
-from sluiceway.repo_files import is_inside
+from sluiceway.repo_files import CONFIG_NAMES, is_inside
 
 WORKFLOW = ".github/workflows/sluiceway.yml"
 

@@ -15,8 +15,9 @@ from sluiceway.config.reading import read_other_version
 from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import AccountKind, Role
 from sluiceway.dashboard.workflow.step import Step
-from sluiceway.model.stacks import CONFIG_NAMES, Rules, Stack
+from sluiceway.model.stacks import Rules, Stack
 from sluiceway.model.text import make_visible
+from sluiceway.repo_files import CONFIG_NAMES
 
 
 @dataclass(frozen=True, slots=True)

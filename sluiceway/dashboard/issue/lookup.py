@@ -14,8 +14,8 @@ from sluiceway.dashboard.errors import DashboardError
 from sluiceway.dashboard.github import Issue
 from sluiceway.dashboard.workflow.step import ROOT_ADVICE, Step
 from sluiceway.model.order import sorted_unique
-from sluiceway.model.stacks import CONFIG_NAMES
 from sluiceway.model.text import make_visible
+from sluiceway.repo_files import CONFIG_NAMES
 
 _LATER_VERSION = re.compile(r"[2-9]|[1-9][0-9]{1,8}")
 _MAX_CLOSED_ISSUES = 20

@@ -34,9 +34,9 @@ from sluiceway.job_log.log import JobLog
 from sluiceway.model.changes import Change, Edit, ShownValue
 from sluiceway.model.rows import Row
 from sluiceway.model.show_values import ShowValues
-from sluiceway.model.stacks import CONFIG_NAMES
 from sluiceway.model.text import make_visible
 from sluiceway.processes.temp_dirs import private_directory
+from sluiceway.repo_files import CONFIG_NAMES
 
 _MARKER_KIND = "pull-request"
 _MAX_TRIES = 4

@@ -33,10 +33,11 @@ from sluiceway.model.rows import Row
 from sluiceway.model.sealing import Seals
 from sluiceway.model.show_values import ShowValues
 from sluiceway.model.sources import SOURCE_UNREADABLE
-from sluiceway.model.stacks import CONFIG_NAMES, Stack
+from sluiceway.model.stacks import Stack
 from sluiceway.model.text import format_count, make_visible
 from sluiceway.model.value_lines import without_values
 from sluiceway.processes.temp_dirs import private_directory
+from sluiceway.repo_files import CONFIG_NAMES
 from sluiceway.runs.dependencies import DependencyGraph, find_readers
 from sluiceway.runs.preview import preview_stacks
 
