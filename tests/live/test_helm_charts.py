@@ -29,7 +29,9 @@ def test_a_namespace_is_made_where_that_was_asked_for(shop: HelmRepo) -> None:
 
     shop.configure(shop.stack(namespace=place, createNamespace=True))
     asked = shop.preview()
-    assert asked.row["hash"] == seen.row["hash"]
+    assert asked.changes == seen.changes
+    assert [effect["kind"] for effect in asked.row["effects"]] == ["create-if-missing"]
+    assert asked.row["hash"] != seen.row["hash"]
     done = shop.deploy(asked.row["hash"])
     assert (done.code, done.row["outcome"]) == (0, "deployed"), done.row
     assert "--create-namespace" in done.argv("upgrade")[0]
