@@ -94,7 +94,8 @@ class Workspace:
             for words in (("init", "--quiet"), ("add", "--", ".", *excluded)):
                 subprocess.run(("git", *words), cwd=self.root, env=self.environment, check=True)
         if is_other_job:
-            for name in STRAY_FILES:
+            # Without git, a command covers all of the stack's directory.
+            for name in STRAY_FILES if has_git else ():
                 self._write(f"app/{name}", self.directory.name)
             self.run_tool("init")
             self.run_tool("plan", "-out=tfplan", "-var-file=own.tfvars")
@@ -108,8 +109,7 @@ class Workspace:
         else:
             self._write("app/main.tf", "\n".join(checkout.blocks) + "\n")
         self._write("app/own.tfvars", f"# {self.directory.name}\n{checkout.var_file}")
-        self._write("app/other.tfvars", f'job = "{self.directory.name}"\n')
-        self._write("app/nested/main.tf", f'locals {{ job = "{self.directory.name}" }}\n')
+        self._write("neighbour/main.tf", f'locals {{ job = "{self.directory.name}" }}\n')
         for name, content in checkout.files.items():
             self._write(name, content)
         for name, target in checkout.links.items():
@@ -134,7 +134,7 @@ class Workspace:
         return Job(
             host=PlainHost(variables=self.environment, log=self.log.append),
             root=self.root,
-            stacks=(Stack("app", "app", tool, {"varFiles": ["own.tfvars"]}), Stack("nested", "app/nested", tool)),
+            stacks=(Stack("app", "app", tool, {"varFiles": ["own.tfvars"]}), Stack("other", "neighbour", tool)),
             private=self.directory,
         )
 

@@ -32,6 +32,17 @@ def test_hash_covers_the_variable_that_selects_a_provider_in_json(tofu):
     assert hash_with("eu") != hash_with("us")
 
 
+@pytest.mark.parametrize(("expression", "counts"), [("each.value", True), ("each.key", False)])
+def test_an_unknown_argument_covers_what_its_for_each_reads(tofu, expression, counts):
+    def hash_with(role):
+        code = unknown_argument(f"{expression}\nfor_each = {{ a = [timestamp(), var.role] }}")
+        write(tofu, {"main.tf": code + 'variable "role" {}'})
+        tofu.printed["show"] = json.dumps({**json.loads(PRINTED["show"]), "variables": {"role": {"value": role}}})
+        return tofu.preview().hash
+
+    assert (hash_with("reader") != hash_with("admin")) == counts
+
+
 def test_reading_a_whole_object_covers_the_attributes_named_in_the_code(tofu):
     def hash_with(**values):
         plan = json.loads(PRINTED["show"])

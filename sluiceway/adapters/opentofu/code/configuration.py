@@ -93,6 +93,7 @@ class Reference(NamedTuple):
 
     target: Node
     steps: Steps = ()
+    is_each_value: bool = False
 
 
 class ReachableCode(NamedTuple):
@@ -177,7 +178,8 @@ class Configuration:
             for reference in self._references[node]:
                 if reference.target.kind in ("resource", "data"):
                     reachable.reads.add(reference)
-                if reference.target.kind not in boundaries:
+                # `each.value` comes from the resource's own `for_each`. A key is in the address.
+                if reference.target.kind not in boundaries or reference.is_each_value:
                     pending.append(reference.target)
         return reachable
 
@@ -198,7 +200,9 @@ class Configuration:
         """Return what a reference in the code of ``origin`` points to."""
         scope = origin.scope
         if first_word in ("each", "count"):
-            return [Reference(Node(scope, origin.head, name)) for name in _REPETITION_ARGUMENTS]
+            is_each_value = first_word == "each" and steps[:1] != ("key",)
+            targets = [Node(scope, origin.head, name) for name in _REPETITION_ARGUMENTS]
+            return [Reference(target, (), is_each_value) for target in targets]
         if first_word == "module" and steps and isinstance(steps[0], str):
             return self._resolve_outputs(Node(scope, ("module", steps[0])), steps[1:])
 
