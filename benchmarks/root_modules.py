@@ -287,6 +287,8 @@ def to_provisioner(checkout: Checkout, chance: random.Random, value: str) -> Non
         checkout.file(
             f"{real_folder}{name}-lib.sh", f'echo {checkout.knob("a script")} $VALUE >> "$RESULTS/ran"', chance
         )
+        # No approval covers an untracked file that only a script names.
+        checkout.untracked.discard(f"{real_folder}{name}-lib.sh")
         command = f"sh {chance.choice(('./', '${path.module}/'))}{folder}{name}.sh"
     settings = f'command = "{command}"\n    environment = {{ VALUE = {value} }}'
     checkout.resource(f'provisioner "local-exec" {{\n    {settings}\n  }}')

@@ -82,6 +82,7 @@ class Workspace:
         self.environment = bench.environment | checkout.environment
         self.environment |= {"SHELF_DIR": str(self.results), "RESULTS": str(self.results)}
         self.log: list[str] = []
+        self.inputs = () if has_git else ("scripts/**",)
         self._write_code(is_other_job=is_other_job)
         self.results.mkdir()
         if base is not None:
@@ -134,7 +135,10 @@ class Workspace:
         return Job(
             host=PlainHost(variables=self.environment, log=self.log.append),
             root=self.root,
-            stacks=(Stack("app", "app", tool, {"varFiles": ["own.tfvars"]}), Stack("other", "neighbour", tool)),
+            stacks=(
+                Stack("app", "app", tool, {"varFiles": ["own.tfvars"]}, inputs=self.inputs),
+                Stack("other", "neighbour", tool),
+            ),
             private=self.directory,
         )
 
